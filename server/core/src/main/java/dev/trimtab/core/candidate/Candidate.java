@@ -4,6 +4,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
@@ -22,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
@@ -197,5 +200,18 @@ public record Candidate(
                 && parts.values().stream()
                         .allMatch(part -> UrgentEdits.areAll(part.change().edits()));
         return new Append(id, bases, reads, payload, records, isUrgent);
+    }
+
+    /** The targets that its author writes to without a change. The commit of a proposal has no operations there, only lineages. */
+    public Set<TargetId> unchanged() {
+        var command = pending.command();
+        return Stream.concat(
+                        command.operations().stream()
+                                .filter(operation -> !(operation instanceof Operation.Require))
+                                .map(Operation::target),
+                        command.lineages().keySet().stream()
+                                .filter(_ -> command.principal().proposal() != null))
+                .filter(target -> !target.equals(TargetId.SYSTEM) && !parts.containsKey(target))
+                .collect(Collectors.toSet());
     }
 }

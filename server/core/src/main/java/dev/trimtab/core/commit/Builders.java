@@ -72,6 +72,10 @@ final class Builders {
                             .withObjections(decision.objections())
                             .withNotices(
                                     onlySupersedes
+                                                    && pending.command()
+                                                                    .principal()
+                                                                    .proposal()
+                                                            == null
                                             ? candidate
                                                     .notices()
                                                     .withWarning(

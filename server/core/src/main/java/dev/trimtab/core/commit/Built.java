@@ -5,7 +5,6 @@ import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
@@ -15,12 +14,10 @@ import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
 
 /**
  * A candidate that can be proposed.
@@ -46,17 +43,8 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                 command.comment(),
                 pending.key(),
                 candidate.changes(),
-                command.comment().isEmpty() ? Set.of() : unchanged(command, candidate));
+                command.comment().isEmpty() ? Set.of() : candidate.unchanged());
         return new Built(candidate, transaction, TransactionCodec.encode(transaction), records);
-    }
-
-    private static Set<TargetId> unchanged(Command command, Candidate candidate) {
-        return command.operations().stream()
-                .filter(operation -> !(operation instanceof Operation.Require))
-                .map(Operation::target)
-                .filter(target ->
-                        !target.equals(TargetId.SYSTEM) && !candidate.parts().containsKey(target))
-                .collect(Collectors.toSet());
     }
 
     @Override

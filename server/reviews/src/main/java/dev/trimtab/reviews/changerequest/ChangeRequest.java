@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param committed when the change was made; null before that
  * @param outputs the targets that only services change and that rules protect, each with the names of those rules; the author may not know them
  * @param proposal null for a request for approval, and for the proposal of a loop
+ * @param unchanged the targets that its author wrote to without a change; its comment can speak of them too
  */
 public record ChangeRequest(
         String id,
@@ -48,10 +50,12 @@ public record ChangeRequest(
         List<Decision> decisions,
         @Nullable Instant committed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Proposal proposal) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Proposal proposal,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unchanged) {
 
     public ChangeRequest {
         outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
+        unchanged = Objects.requireNonNullElse(unchanged, List.of());
     }
 
     /** How long after it was made it can be approved and committed. */
@@ -130,7 +134,8 @@ public record ChangeRequest(
                 List.of(),
                 null,
                 Map.of(),
-                null);
+                null,
+                List.of());
     }
 
     /** Whether it is a loop's proposal, which takes no approvals: one of the loop's reviewers commits it in their own name. */
@@ -201,6 +206,11 @@ public record ChangeRequest(
         return with(all, committed, proposal);
     }
 
+    /** The comment for a reader of some targets; empty unless those include its unchanged ones. */
+    public String commentFor(Predicate<TargetId> isReadable) {
+        return unchanged.stream().map(TargetId::new).allMatch(isReadable) ? comment : "";
+    }
+
     ChangeRequest withoutDecisionOf(String name) {
         return with(decisions.stream().filter(one -> !one.by().equals(name)).toList(), committed, proposal);
     }
@@ -225,6 +235,7 @@ public record ChangeRequest(
                 all,
                 time,
                 outputs,
-                next);
+                next,
+                unchanged);
     }
 }

@@ -39,9 +39,13 @@ import java.util.stream.Stream;
  *
  * @param guesses what it writes and its author cannot read
  * @param callInput with its secrets, which {@code changes} has masked; empty unless it is a call
+ * @param unchanged the targets that it writes to without a change
  */
 public record Difference(
-        SortedMap<TargetId, TargetChange> changes, SortedMap<TargetId, List<Path>> guesses, String callInput) {
+        SortedMap<TargetId, TargetChange> changes,
+        SortedMap<TargetId, List<Path>> guesses,
+        String callInput,
+        Set<TargetId> unchanged) {
     /** Begins the digest of a call. */
     static final String CALL = "call ";
 
@@ -49,7 +53,7 @@ public record Difference(
     static Difference of(Call call) {
         var change = new TargetChange(
                 call.model(), Revision.NONE, List.of(new Edit.Put(call.action(), call.maskedInput(), null)));
-        return new Difference(new TreeMap<>(Map.of(call.target(), change)), new TreeMap<>(), call.input());
+        return new Difference(new TreeMap<>(Map.of(call.target(), change)), new TreeMap<>(), call.input(), Set.of());
     }
 
     public static Difference of(Write write, Authorizer authorizer) {
@@ -63,7 +67,7 @@ public record Difference(
                     .filter(paths -> !paths.isEmpty())
                     .ifPresent(paths -> guesses.put(target, paths));
         }
-        return new Difference(changes, guesses, "");
+        return new Difference(changes, guesses, "", write.candidate().unchanged());
     }
 
     private static TargetChange withDeferred(Candidate.Part part) {
@@ -132,7 +136,7 @@ public record Difference(
                 real.put(target, new TargetChange(change.model(), change.revision(), edits, change.migrated()));
             }
         });
-        return new Difference(real, new TreeMap<>(), "").digest();
+        return new Difference(real, new TreeMap<>(), "", Set.of()).digest();
     }
 
     /** The noun for it in messages. */
@@ -146,7 +150,7 @@ public record Difference(
         write.parts()
                 .forEach((target, part) -> sorted.put(
                         target, sorted(withDeferred(part), part.tree().served().model())));
-        return new Difference(sorted, guesses, callInput);
+        return new Difference(sorted, guesses, callInput, unchanged);
     }
 
     public SortedSet<TargetId> targets() {

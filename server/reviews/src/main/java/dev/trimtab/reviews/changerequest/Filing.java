@@ -244,7 +244,8 @@ public final class Filing {
                 List.of(),
                 null,
                 needed == null ? Map.of() : needed.outputs(),
-                proposal);
+                proposal,
+                difference.unchanged().stream().map(TargetId::value).sorted().toList());
         requests.add(request, difference.changes());
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }

@@ -29,6 +29,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,11 +95,13 @@ public final class Proposals implements AdmissionCheck {
                     .asException();
         }
         Map<TargetId, TargetChange> changes = requests.changes(request);
+        Map<TargetId, Lineage> lineages = new HashMap<>(Maps.transformValues(changes, TargetChange::lineage));
+        request.unchanged().forEach(target -> lineages.putIfAbsent(new TargetId(target), Lineage.NONE));
         return new Change(
                 changes.entrySet().stream()
                         .flatMap(one -> operations(one.getKey(), one.getValue()))
                         .toList(),
-                Map.copyOf(Maps.transformValues(changes, TargetChange::lineage)));
+                lineages);
     }
 
     /** The server derives a migration and the output of services again. */

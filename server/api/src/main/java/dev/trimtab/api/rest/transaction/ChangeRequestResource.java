@@ -11,6 +11,7 @@ import dev.trimtab.contract.reviews.ApprovalDto;
 import dev.trimtab.contract.reviews.ApprovalRuleDto;
 import dev.trimtab.contract.reviews.NewChangeRequestDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Notices;
@@ -76,7 +77,7 @@ public record ChangeRequestResource(
                         && isSelected.test(view.request().targets().stream()))
                 .toList();
         return answer.apply(
-                each(ListChoice.page(call, all), ChangeRequestResource::summary), ListChoice.total(call, all));
+                each(ListChoice.page(call, all), view -> summary(call.principal(), view)), ListChoice.total(call, all));
     }
 
     public ApprovalDto request(Call<NewChangeRequestDto> call) {
@@ -130,7 +131,8 @@ public record ChangeRequestResource(
     }
 
     private ApprovalDto whole(Principal principal, View view) {
-        ApprovalDto summary = summary(view).withEffects(TransactionJson.effects(requests.effects(principal, view)));
+        ApprovalDto summary =
+                summary(principal, view).withEffects(TransactionJson.effects(requests.effects(principal, view)));
         var shown = new TreeMap<>(requests.changes(principal, view));
         boolean needsOthers = view.status() == ChangeRequest.Status.WAITING && !view.mayDecide();
         List<ApiTargetChangeDto> changes =
@@ -166,14 +168,16 @@ public record ChangeRequestResource(
                 .findFirst();
     }
 
-    private static ApprovalDto summary(View view) {
+    private ApprovalDto summary(Principal reader, View view) {
         ChangeRequest request = view.request();
         return new ApprovalDto(
                         request.id(),
                         view.status().word(),
                         request.author(),
                         request.isByPerson(),
-                        request.comment(),
+                        request.commentFor(target -> reads.authorizer()
+                                .decide(reader, Action.READ, target)
+                                .allowsAnything()),
                         request.created(),
                         request.expires(),
                         view.mayDecide(),

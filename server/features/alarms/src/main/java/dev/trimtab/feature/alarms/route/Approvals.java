@@ -29,7 +29,7 @@ final class Approvals {
                         ? " proposes a change of "
                         : " asks for approval of a " + request.noun() + " of ")
                 + String.join(", ", request.targets())
-                + (request.comment().isEmpty() ? "" : ": " + request.comment());
+                + (request.comment().isEmpty() || !request.unchanged().isEmpty() ? "" : ": " + request.comment());
         String page =
                 request.reviewerCommits() ? "/loops/" + Urls.encode(request.author()) : "/approvals/" + request.id();
         return new Situation.Approval(
