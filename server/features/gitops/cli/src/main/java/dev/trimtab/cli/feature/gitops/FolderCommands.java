@@ -84,7 +84,9 @@ final class FolderCommands {
                         "the export of {} is partial: what you may not read stays as the files had it, and is missing in new files."
                                 + " Following them, or 'plan --prune', would delete it",
                         export.partialOrEmpty())
-                .addEach("{}; it is left as it is, because it may have values that you do not see. An administrator's export replaces it", faults)
+                .addEach(
+                        "{}; it is left as it is, because it may have values that you do not see. An administrator's export replaces it",
+                        faults)
                 .addEach("the folder {} does not belong to any target that you can see; it is left as it is", folders)
                 .toList();
     }
