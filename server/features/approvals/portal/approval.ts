@@ -54,7 +54,10 @@ export class ApprovalPage {
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
   constructor() {
-    refresh(() => this.request.reload());
+    // For whoever can commit a proposal, each read is a dry run.
+    const isCostly = () => this.isProposal() && this.mayCommit();
+    refresh(() => isCostly() || this.request.reload());
+    refresh(() => isCostly() && this.request.reload(), 20_000);
   }
 
   protected approve(): Promise<void> {

@@ -51,7 +51,7 @@ public record Platform(
         actions.actions().add((target, action) -> base.backends().action(target.target(), action));
         var history = new History(store, targets, base.models(), base.authorizer());
         var changeSets = new ChangeSets(store, transactions, reads, base.clock());
-        var changeRequests = new ChangeRequests(kernel, changeSets, features::reviewers);
+        var changeRequests = new ChangeRequests(kernel, changeSets, features::reviewers, base.audit());
         var ofWorkflows = new WorkflowServices(
                 store,
                 targets,

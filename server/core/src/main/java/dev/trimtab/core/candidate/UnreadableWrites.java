@@ -5,12 +5,14 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.SecretLeaves;
@@ -19,6 +21,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -57,24 +60,30 @@ public final class UnreadableWrites {
 
     /** For each secret that a valid command writes, the edit that it would be if the value were the same already. */
     public static List<Edit> secretsAsUnchanged(PendingCommand pending, TargetId target, LoadedModel model) {
-        List<Edit> edits = new ArrayList<>();
-        for (Operation operation : pending.operations(target)) {
-            Value value = operation.value();
-            if (value == null) {
-                continue;
-            }
+        return pending.operations(target).stream()
+                .flatMap(operation -> secrets(model, operation, SecretLeaves::in).stream())
+                .filter(secret -> !Mask.isIn(secret.node()))
+                .<Edit>map(secret -> {
+                    String json = JsonWriter.text(secret.instance().schema(), secret.node());
+                    return new Edit.Put(secret.instance().path(), json, json);
+                })
+                .toList();
+    }
+
+    /** What {@code find} finds in an operation's value, if that can have secrets. */
+    public static List<Match> secrets(
+            LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
+        Value value = operation.value();
+        if (value == null || !model.root().hasSecrets()) {
+            return List.of();
+        }
+        try {
             Instance at = PathResolver.resolve(model, operation.path());
             NormalizedNode node = withSecrets(model, at, value);
-            if (node != null) {
-                SecretLeaves.in(at, node).stream()
-                        .filter(secret -> !Mask.isIn(secret.node()))
-                        .forEach(secret -> {
-                            String json = JsonWriter.text(secret.instance().schema(), secret.node());
-                            edits.add(new Edit.Put(secret.instance().path(), json, json));
-                        });
-            }
+            return node == null ? List.of() : find.apply(at, node);
+        } catch (FailureException _) {
+            return List.of(); // validation refuses the operation
         }
-        return edits;
     }
 
     private static @Nullable NormalizedNode withSecrets(LoadedModel model, Instance at, Value value) {

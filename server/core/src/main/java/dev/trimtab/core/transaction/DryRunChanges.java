@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
@@ -11,23 +12,19 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Jumps;
 import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,11 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * The changes that a dry run or a preview shows. Who may write may not read everything: it tells as much as the history would,
@@ -75,7 +70,7 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         }
         Map<Path, Edit> secrets = new LinkedHashMap<>();
         operations.stream()
-                .flatMap(operation -> secrets(model, operation, SecretLeaves::in).stream())
+                .flatMap(operation -> UnreadableWrites.secrets(model, operation, SecretLeaves::in).stream())
                 .filter(secret -> isGuess(secret, present, visibility))
                 .forEach(secret -> secrets.put(secret.instance().path(), masked(secret)));
         operations.stream()
@@ -103,26 +98,12 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         return SecretKeys.hiddenEntry(model.root(), operation.path(), visibility::reveals)
                 .map(Stream::of)
                 .orElseGet(() ->
-                        secrets(model, operation, (at, node) -> SecretLeaves.hiddenEntries(at, node, visibility))
+                        UnreadableWrites.secrets(
+                                        model,
+                                        operation,
+                                        (at, node) -> SecretLeaves.hiddenEntries(at, node, visibility))
                                 .stream()
                                 .map(entry -> entry.instance().path()));
-    }
-
-    private static List<Match> secrets(
-            LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
-        Value value = operation.value();
-        if (value == null || !model.root().hasSecrets()) {
-            return List.of();
-        }
-        try {
-            Instance at = PathResolver.resolve(model, operation.path());
-            NormalizedNode node = at.schema().hasSecrets()
-                    ? ValueReader.readAnnotated(model, at, value).node()
-                    : null;
-            return node == null ? List.of() : find.apply(at, node);
-        } catch (FailureException _) {
-            return List.of(); // the preview has refused the operation
-        }
     }
 
     private static boolean isGuess(Match written, TargetSnapshot present, Visibility visibility) {

@@ -7,6 +7,8 @@ import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.VisibleChanges;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -37,6 +39,7 @@ public final class ChangeRequests {
     private final Filing filing;
     private final ApprovalGate gate;
     private final Proposals proposals;
+    private final Audit audit;
 
     /** Finds the reviewers who commit an author's requests. The answer is not cached. */
     @FunctionalInterface
@@ -48,7 +51,8 @@ public final class ChangeRequests {
     /** A request as one principal sees it. */
     public record View(ChangeRequest request, Status status, boolean mayDecide, boolean mayWithdraw) {}
 
-    public ChangeRequests(Kernel kernel, ChangeSets changeSets, Reviewers reviewers) {
+    public ChangeRequests(Kernel kernel, ChangeSets changeSets, Reviewers reviewers, Audit audit) {
+        this.audit = audit;
         this.kernel = kernel;
         this.changeSets = changeSets;
         this.requests = new RequestStore(kernel, changeSets, reviewers);
@@ -215,6 +219,20 @@ public final class ChangeRequests {
             }
         }
         throw new Failure.Unavailable("the request", Duration.ofSeconds(1)).asException();
+    }
+
+    /** Keeps the commit of a proposal that lacks other approvals as an approval, on which the next person's commit can count. */
+    public void countCommitAsApproval(Principal principal, View view) {
+        ChangeRequest request = view.request();
+        if (view.mayDecide()
+                && request.decisions().stream().noneMatch(one -> one.by().equals(principal.subject()))) {
+            decide(principal, request.id(), true, "");
+            audit.record(new AuditEvent(
+                    principal,
+                    AuditEvent.Action.ADMINISTER,
+                    "approve request " + request.id(),
+                    AuditEvent.Outcome.DONE));
+        }
     }
 
     private static void requireMayDecide(Principal principal, View view) {

@@ -65,7 +65,8 @@ public final class Proposals implements AdmissionCheck {
             return waiting(
                     request,
                     "nothing is changed yet: the change is proposed as request " + request.id() + ", and waits for "
-                            + missing(request));
+                            + missing(request)
+                            + ". Whoever commits it chooses whether to wait for the backends, and to undo it if they refuse");
         }
     }
 

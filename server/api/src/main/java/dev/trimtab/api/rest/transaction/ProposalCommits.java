@@ -31,13 +31,8 @@ record ProposalCommits(ChangeRequests requests, Changes changes) {
         try {
             changes.answerWithTransaction(call, make(principal, request, options), options);
         } catch (FailureException e) {
-            boolean hasDecided =
-                    request.decisions().stream().anyMatch(one -> one.by().equals(principal.subject()));
-            if (e.failure() instanceof Failure.ApprovalRequired
-                    && view.mayDecide()
-                    && !hasDecided
-                    && !options.dryRun()) {
-                requests.decide(principal, request.id(), true, ""); // the next person's commit can count on it
+            if (e.failure() instanceof Failure.ApprovalRequired && !options.dryRun()) {
+                requests.countCommitAsApproval(principal, view);
             }
             throw e;
         }

@@ -207,7 +207,7 @@ class ErasureTest {
             assertThat(new Erasures(
                                     kernel,
                                     sets,
-                                    new ChangeRequests(kernel, sets, _ -> Optional.empty()),
+                                    new ChangeRequests(kernel, sets, _ -> Optional.empty(), _ -> {}),
                                     new Ownership(kernel, List::of),
                                     holder)
                             .erase(ADMIN, SAFE, List.of(box), _ -> true)
