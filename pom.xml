@@ -910,7 +910,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>"@${maven.multiModuleProjectDirectory}/distribution/server.options" "@${maven.multiModuleProjectDirectory}/test/runner/jvm.options" "-Dtrimtab.home=${maven.multiModuleProjectDirectory}" "-Dtrimtab.corpora=${maven.multiModuleProjectDirectory}/../shared/corpora" ${surefire.extraArgs}</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/distribution/server.options" "@${maven.multiModuleProjectDirectory}/test/runner/short-lived.options" "@${maven.multiModuleProjectDirectory}/test/runner/jvm.options" "-Dtrimtab.home=${maven.multiModuleProjectDirectory}" "-Dtrimtab.corpora=${maven.multiModuleProjectDirectory}/../shared/corpora" ${surefire.extraArgs}</argLine>
             <excludedGroups>thorough</excludedGroups>
           </configuration>
         </plugin>

@@ -44,7 +44,7 @@ test_module() {
     esac
     files=$(files_of "$name")
     : >"$files.tsv"
-    (cd "$module" && exec "$java" "@$distribution/server.options" "@$home/test/runner/jvm.options" "-Dtrimtab.home=$home" \
+    (cd "$module" && exec "$java" "@$distribution/server.options" "@$home/test/runner/"{short-lived,jvm}.options "-Dtrimtab.home=$home" \
         "-Dtrimtab.corpora=$home/../shared/corpora" "-Dtrimtab.repeat=$repeat" "${tuning[@]}" "${java_options[@]}" \
         -cp "$PWD/target/test-classes:$PWD/target/classes:$(<target/test-class-path)" \
         dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}") </dev/null 2>"$files.log"

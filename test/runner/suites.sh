@@ -58,8 +58,11 @@ has_turn() {
 run_rest() {
     local module apart
     prepare_integration
-    ! has_turn 1 'the browser' || enqueue_checks browser
-    ! has_turn 2 'the packaging' || enqueue check_packages
+    ! has_turn 1 "the browser's pages" || enqueue_checks browser-pages
+    if has_turn 2 "the packaging and the browser's journeys"; then
+        enqueue check_packages
+        enqueue_checks browser-journeys
+    fi
     if has_turn 3 'the chart and the slowest clients'; then
         enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
         enqueue test_module chart test/fixtures "$other_tests" "$chart"

@@ -4,8 +4,8 @@ import { after, describe } from 'node:test';
 import { Portal } from './server.mjs';
 
 const ENDING = '.test.mjs';
-const named = (process.env.TESTS ?? '').split(' ').filter(Boolean);
-const leftOut = process.env.THOROUGH ? [] : ['keycloak']; // takes minutes to install
+const [named, leftOut = []] = (process.env.TESTS ?? '').split('--except').map(names => names.split(' ').filter(Boolean));
+if (!process.env.THOROUGH) leftOut.push('keycloak'); // takes minutes to install
 const files = readdirSync(import.meta.dirname).filter(file => file.endsWith(ENDING)).map(file => file.slice(0, -ENDING.length))
   .filter(file => !leftOut.includes(file));
 

@@ -11,6 +11,8 @@ import { chromium } from 'playwright-core';
 /** The folder of the checkout. */
 export const home = new URL('../../../', import.meta.url).pathname;
 
+const SHORT_LIVED = readFileSync(join(home, 'test/runner/short-lived.options'), 'utf8').match(/^-.*/gm).join(' ');
+
 let running;
 
 export class Portal {
@@ -68,7 +70,7 @@ export class Portal {
     writeFileSync(settings, `data = ${this.folder}/data\nplugins = ${this.folder}/plugins\ngnmi-port = 0\n${/^rest-port/m.test(more ?? '') ? '' : 'rest-port = 0\n'}${more}`);
     this.server = spawn(process.env.TRIMTAB ?? join(home, 'trimtab'), ['up', '--config', settings], {
       stdio: ['ignore', 'pipe', 'inherit'],
-      env: { ...process.env, TRIMTAB_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1' }, // it lives too short for more
+      env: { ...process.env, TRIMTAB_JAVA_OPTIONS: SHORT_LIVED },
     });
     for await (const line of createInterface({ input: this.server.stdout })) {
       this.password ??= line.match(/user admin has the password (\S+)/)?.[1];
@@ -129,8 +131,9 @@ export class Portal {
     return page;
   }
 
-  /** For people to look at, in target/pictures/. */
+  /** For people to look at, in target/pictures/. CI keeps no files. */
   async picture(page, name) {
+    if (process.env.CI) return;
     await page.screenshot({ path: new URL(`../../target/pictures/${name.replaceAll(' ', '-')}.png`, import.meta.url).pathname });
   }
 

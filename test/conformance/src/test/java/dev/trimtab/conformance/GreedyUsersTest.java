@@ -102,7 +102,7 @@ class GreedyUsersTest {
 
     private void start() {
         var command = new ArrayList<>(Jars.command("server/app/target/trimtab-server.jar", "256m"));
-        command.remove("-XX:TieredStopAtLevel=1"); // encryption is ten times slower with it
+        command.remove(Jars.SHORT_LIVED); // encryption is ten times slower with it
         command.addAll(1, List.of("-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
         server = ServerProcess.start(command, folder, Map.of());
     }

@@ -8,6 +8,9 @@ import java.util.List;
 public final class Jars {
     private static final Path HOME = Path.of(System.getProperty("trimtab.home"));
 
+    /** The options of Java that make a short process cheaper. */
+    public static final String SHORT_LIVED = "@" + HOME.resolve("test/runner/short-lived.options");
+
     private Jars() {}
 
     /**
@@ -23,7 +26,7 @@ public final class Jars {
         var command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "--sun-misc-unsafe-memory-access=allow", // as ./trimtab does
-                "-XX:TieredStopAtLevel=1",
+                SHORT_LIVED,
                 "-Xmx" + heap));
         // The JVM does not notice that a cache is older than its jar: it would run the old classes.
         boolean isCached = cache.toFile().lastModified()

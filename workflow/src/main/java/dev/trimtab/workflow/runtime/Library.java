@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What features add to the engine: functions, and workflows that run without being configured. Thread-safe. */
 public final class Library {
+    /** By text. A node builds a library each time it becomes the leader. */
+    private static final Map<String, Definition> COMPILED = new ConcurrentHashMap<>();
+
     private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
     private final Map<String, StepFunction> functions = new ConcurrentHashMap<>();
     private final Map<String, Workflow> byText = new ConcurrentHashMap<>();
@@ -93,8 +96,12 @@ public final class Library {
     }
 
     private static Definition definition(JsonNode entry) {
+        return COMPILED.computeIfAbsent(entry.path("definition").asText(), Library::compile);
+    }
+
+    private static Definition compile(String text) {
         try {
-            return Definition.load(entry.path("definition").asText());
+            return Definition.load(text);
         } catch (FaultyDefinitionException e) {
             throw new IllegalStateException("a built-in workflow has mistakes: " + e.faults(), e);
         }

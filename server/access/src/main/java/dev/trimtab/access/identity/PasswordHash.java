@@ -15,6 +15,9 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * Cheat Sheet names first. One check takes 19 MiB of memory and some 20 to 50 ms.
  */
 final class PasswordHash {
+    /** The system property with which new hashes take the least memory that Argon2 allows. */
+    static final String WEAK_FOR_TESTS = "trimtab.test.weak-password-hashes";
+
     private static final int MEMORY_KIB = 19_456;
     private static final int ITERATIONS = 2;
     private static final int LANES = 1;
@@ -73,8 +76,9 @@ final class PasswordHash {
     static PasswordHash of(String password, SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        var empty = new PasswordHash(MEMORY_KIB, ITERATIONS, LANES, salt, new byte[HASH_BYTES]);
-        return new PasswordHash(MEMORY_KIB, ITERATIONS, LANES, salt, empty.derive(password));
+        int memoryKib = Boolean.getBoolean(WEAK_FOR_TESTS) ? 8 * LANES : MEMORY_KIB;
+        var empty = new PasswordHash(memoryKib, ITERATIONS, LANES, salt, new byte[HASH_BYTES]);
+        return new PasswordHash(memoryKib, ITERATIONS, LANES, salt, empty.derive(password));
     }
 
     /**

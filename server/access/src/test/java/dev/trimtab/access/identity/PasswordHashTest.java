@@ -4,12 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.security.SecureRandom;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordHashTest {
     private static final SecureRandom RANDOM = new SecureRandom();
+    private static String wasWeak;
+
+    @BeforeAll
+    static void hashAsInProduction() {
+        wasWeak = System.clearProperty(PasswordHash.WEAK_FOR_TESTS);
+    }
+
+    @AfterAll
+    static void hashAsBefore() {
+        System.setProperty(PasswordHash.WEAK_FOR_TESTS, String.valueOf(wasWeak));
+    }
 
     @Test
     void passwordMatchesItsHashAndNoOtherDoes() {
