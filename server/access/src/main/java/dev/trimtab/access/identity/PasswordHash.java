@@ -30,10 +30,6 @@ final class PasswordHash {
     private static final Pattern FORM = Pattern.compile(
             "\\$argon2id\\$v=19\\$m=([0-9]{1,7}),t=([0-9]{1,3}),p=([0-9]{1,2})\\$([A-Za-z0-9+/]{11,86})\\$([A-Za-z0-9+/]{22,86})");
 
-    /** Compared with for a user that does not exist, so that the answer takes as long; no password leads to it. */
-    static final PasswordHash OF_NOBODY =
-            new PasswordHash(MEMORY_KIB, ITERATIONS, LANES, new byte[SALT_BYTES], new byte[HASH_BYTES]);
-
     private final int memoryKib;
     private final int iterations;
     private final int lanes;
@@ -73,10 +69,19 @@ final class PasswordHash {
         return of(password, random);
     }
 
+    /** Compared with for a user that does not exist, so that the answer takes as long; no password leads to it. */
+    static PasswordHash ofNobody() {
+        return new PasswordHash(newMemoryKib(), ITERATIONS, LANES, new byte[SALT_BYTES], new byte[HASH_BYTES]);
+    }
+
+    private static int newMemoryKib() {
+        return Boolean.getBoolean(WEAK_FOR_TESTS) ? 8 * LANES : MEMORY_KIB;
+    }
+
     static PasswordHash of(String password, SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        int memoryKib = Boolean.getBoolean(WEAK_FOR_TESTS) ? 8 * LANES : MEMORY_KIB;
+        int memoryKib = newMemoryKib();
         var empty = new PasswordHash(memoryKib, ITERATIONS, LANES, salt, new byte[HASH_BYTES]);
         return new PasswordHash(memoryKib, ITERATIONS, LANES, salt, empty.derive(password));
     }

@@ -107,7 +107,7 @@ final class Passwords implements CredentialVerifier {
                 hash.map(PasswordHash::stamp).orElse(""),
                 origin);
         boolean matches = password.length() <= PasswordHash.CHARACTERS_MAX
-                && hash.orElse(PasswordHash.OF_NOBODY).matches(password);
+                && hash.orElse(PasswordHash.ofNobody()).matches(password);
         PasswordHash checked = hash.filter(_ -> matches).orElseThrow(Passwords::wrong);
         throttle.succeeded(attempt);
         return checked;

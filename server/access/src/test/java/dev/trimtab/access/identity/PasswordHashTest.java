@@ -4,25 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.security.SecureRandom;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ExtendWith(FullStrengthHashes.class)
 class PasswordHashTest {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static String wasWeak;
-
-    @BeforeAll
-    static void hashAsInProduction() {
-        wasWeak = System.clearProperty(PasswordHash.WEAK_FOR_TESTS);
-    }
-
-    @AfterAll
-    static void hashAsBefore() {
-        System.setProperty(PasswordHash.WEAK_FOR_TESTS, String.valueOf(wasWeak));
-    }
 
     @Test
     void passwordMatchesItsHashAndNoOtherDoes() {
@@ -81,12 +70,12 @@ class PasswordHashTest {
 
     @Test
     void nobodysHashMatchesNothing() {
-        assertThat(PasswordHash.OF_NOBODY.matches("")).isFalse();
-        assertThat(PasswordHash.OF_NOBODY.matches("nobody")).isFalse();
+        assertThat(PasswordHash.ofNobody().matches("")).isFalse();
+        assertThat(PasswordHash.ofNobody().matches("nobody")).isFalse();
     }
 
     @Test
     void hashIsNotInItsPrintedForm() {
-        assertThat(PasswordHash.OF_NOBODY).hasToString("PasswordHash[...]");
+        assertThat(PasswordHash.ofNobody()).hasToString("PasswordHash[...]");
     }
 }
