@@ -522,6 +522,52 @@ paths:
           content: *any
         '403': {$ref: '#/components/responses/Denied'}
         '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/targets/{target}/violations:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listViolations
+      x-right: known
+      tags: [data]
+      summary: List the rules that a configuration breaks
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+        - {$ref: '#/components/parameters/revision'}
+        - {$ref: '#/components/parameters/change-set'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The violations that the caller may read, without those of waived rules.
+          content:
+            application/json:
+              schema:
+                title: StoredViolations
+                type: object
+                required: [violations, rules, more]
+                properties:
+                  violations:
+                    type: array
+                    description: At most 1,000.
+                    items:
+                      title: StoredViolation
+                      type: object
+                      required: [path, rule, name, message]
+                      properties:
+                        path: {type: string}
+                        rule: {type: string, description: 'The kind of rule, such as must.'}
+                        name: {type: string, description: The rule's name for a waiver.}
+                        message: {type: string}
+                        value: {type: string}
+                  rules:
+                    type: array
+                    description: Every broken rule, with the number of its violations.
+                    items:
+                      title: ViolationCount
+                      type: object
+                      required: [name, count]
+                      properties:
+                        name: {type: string}
+                        count: {type: integer}
+                  more: {type: boolean}
   /api/v1/targets/{target}/references:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:

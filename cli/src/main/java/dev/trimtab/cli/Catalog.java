@@ -13,6 +13,7 @@ import dev.trimtab.cli.config.AskCommand;
 import dev.trimtab.cli.config.CallCommand;
 import dev.trimtab.cli.config.EditCommand;
 import dev.trimtab.cli.config.ReadCommands;
+import dev.trimtab.cli.config.ViolationsCommand;
 import dev.trimtab.cli.config.WriteCommands;
 import dev.trimtab.cli.credentials.CredentialsCommands;
 import dev.trimtab.cli.grammar.FeatureCommands;
@@ -71,6 +72,7 @@ final class Catalog {
                     .noun("credential"),
             Job.CONNECT.declare(5, "models", ModelCommands::models).noun("model"),
             Job.CONNECT.declare(6, "migrate", TargetCommands::migrate),
+            Job.CONNECT.declare(7, "violations", ViolationsCommand::declare),
             Job.AUTOMATE.declare(3, "workflows", WorkflowCommands::workflows).noun("workflow"),
             Job.GIT.declare(4, "authority", AuthorityCommand::declare),
             Job.PEOPLE.declare(1, "users", AccountCommands::users).noun("user"),

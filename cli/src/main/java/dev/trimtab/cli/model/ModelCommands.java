@@ -34,6 +34,10 @@ public final class ModelCommands {
                         "Fetches the current modules of a target's NETCONF device as a new model version, and previews the migration."));
         ModelSecrets.declare(models.verb(
                 "secrets", "Marks an added model's passwords, keys and communities as secrets, also in the history."));
+        ModelWaivers.waive(models.verb("waive", "Stops checking one rule of an added model, on all its targets."));
+        ModelWaivers.list(models.verb("waivers", "Lists a model's waived rules with the reasons."));
+        ModelWaivers.enforce(
+                models.verb("enforce", "Takes a waiver back. What is stored stays, and new violations are refused."));
         remove(models.verb("remove", "Removes an added model that no target uses."));
         models.verb(LocalCommands.compareModels());
     }

@@ -46,7 +46,8 @@ final class ModelSecrets {
         });
     }
 
-    private static List<ModelDto> added(ApiClient api, String name, String version) {
+    /** @param version empty for all */
+    static List<ModelDto> added(ApiClient api, String name, String version) {
         ModelListDto all = Call.of(ModelsApi.LIST_MODELS).send(api);
         if (!all.loadingOrEmpty().isEmpty()) {
             throw new WrongInputException(

@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.models.generate.Dice;
 import dev.trimtab.models.generate.Document;
@@ -27,10 +28,11 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
-/** A valid configuration that is edited again and again; what is not valid is not kept. */
+/** A configuration that is edited again and again. Of the edits that add violations, some are kept, as an import would. */
 final class EditedTree {
     private static final int SIZE = 30;
     private static final int ATTEMPTS = 3;
+    private static final int KEPT_ONE_IN = 4;
 
     /** A tree that has grown beyond it begins anew, so that edits keep meeting each other. */
     private static final int NODES_MAX = 250;
@@ -90,12 +92,15 @@ final class EditedTree {
         }
 
         Verdict incremental = judge.validator().validate(indexes, candidate);
-        Verdict full = judge.validator().validateAll(after);
+        var stored = new Tolerance(
+                Set.of(), judge.validator().violatedIn(candidate.getRootNode().getDataBefore(), Set.of()));
+        Verdict full = judge.validator().validateAll(after, stored);
 
         Supplier<String> shown = () -> "model %s, edit %d: %s%nof %s".formatted(judge.model(), seed, change, document);
         assertThat(Set.copyOf(incremental.violations())).as(shown).isEqualTo(Set.copyOf(full.violations()));
         assertThat(incremental.falseWhenNodes()).as(shown).isEqualTo(full.falseWhenNodes());
-        if (full.violations().isEmpty()) {
+        if (full.violations().isEmpty()
+                || (seed % KEPT_ONE_IN == 0 && !full.rules().containsValue(""))) {
             keep(candidate, incremental.indexes());
         }
     }

@@ -10,6 +10,7 @@ import dev.trimtab.api.rest.data.FormResource;
 import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.data.PickResource;
 import dev.trimtab.api.rest.data.QuestionResource;
+import dev.trimtab.api.rest.data.ViolationResource;
 import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.identity.AccountResource;
 import dev.trimtab.api.rest.identity.AuditResource;
@@ -209,6 +210,7 @@ final class CoreRoutes {
         routes.handle(TargetsApi.CALL_ACTION, api.actions()::post);
         var find = new FindResource(api.configurations());
         routes.answer(TargetsApi.LIST_REFERENCES, find::references);
+        routes.answer(TargetsApi.LIST_VIOLATIONS, new ViolationResource(api.configurations(), services.kernel())::list);
         routes.answer(TargetsApi.SEARCH, find::search);
         routes.handle(
                 FleetApi.ASK_TARGETS, new QuestionResource(services.kernel().reads())::get);

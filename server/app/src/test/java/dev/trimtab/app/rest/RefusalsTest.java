@@ -192,6 +192,7 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/acme/import/progress,             403, 404",
         "POST,   /api/v1/targets/acme/import,                      403, 404",
         "GET,    /api/v1/targets/probe/url?path=/things,           404, 404",
+        "GET,    /api/v1/targets/acme/violations,                  200, 404",
         "GET,    /api/v1/targets/acme/references?path=/traffic-class, 200, 404",
         "GET,    /api/v1/targets/acme/references?path=/template,   404, 404",
         "GET,    /api/v1/targets/acme/actions,                     200, 404",

@@ -25,6 +25,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.StrayMasks;
+import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -65,6 +66,8 @@ public final class CandidateBuilder {
     private final LinkCheck links;
     private final WorkingMemory memory;
     private final PartBuilder partBuilder;
+    private final Tolerances tolerances;
+    private final Map<TargetId, BrokenRules> broken = new HashMap<>();
     private Notices notices = Notices.NONE;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
@@ -83,6 +86,7 @@ public final class CandidateBuilder {
         this.systemBase = trees.require(TargetId.SYSTEM).baseSnapshot();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
+        this.tolerances = new Tolerances(pending.command(), trees, targets, models);
         this.partBuilder = new PartBuilder(pending, targets, catalogs.authorizer(), memory);
         this.links = new LinkCheck(
                 trees,
@@ -139,7 +143,7 @@ public final class CandidateBuilder {
                 reads,
                 links.readsAllTargets() || links.reads().containsKey(TargetId.SYSTEM),
                 models,
-                models.told(notices));
+                models.told(notices).withBroken(broken));
     }
 
     /** References between targets are checked last, on what all targets come to. */
@@ -200,7 +204,7 @@ public final class CandidateBuilder {
         List<Step> own = steps(tree, operations);
         mistakes.failIfAny(tree.target());
         var draft = new TargetDraft(
-                tree.baseSnapshot(), targets.migrating(tree.target()), own, trees.usedValues(), mistakes);
+                tree.baseSnapshot(), targets.migrating(tree.target()), own, trees.usedValues(), tolerances, mistakes);
         draft.keepEntriesHiddenFrom(author(tree));
         if (targets.migrating(tree.target())
                 .filter(begun -> begun.root().isEmpty())
@@ -318,13 +322,17 @@ public final class CandidateBuilder {
         violations.addAll(change.violations());
         failIfInvalid(target);
         Candidate.Part part = partBuilder.of(draft);
-        if (models.canHaveMarks(draft.model().id()) && hasNewValues(target)) {
+        if (models.isAdded(draft.model().id()) && hasNewValues(target)) {
             violations.addAll(StrayMasks.in(
                     draft.model(),
                     part.edits(),
                     draft.baseSnapshot().root(),
                     part.tip().getRootNode().dataAfter()));
             failIfInvalid(target);
+        }
+        BrokenRules told = tolerances.told(draft);
+        if (!told.listed().isEmpty()) {
+            broken.put(target, told);
         }
         return part;
     }

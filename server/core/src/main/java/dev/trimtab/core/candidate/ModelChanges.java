@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
@@ -23,7 +24,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,10 +125,41 @@ public final class ModelChanges {
         if (!marking.after().leaves().equals(model.root().marks().leaves())) {
             marks.put(model.root(), marking.after());
         }
+        checkWaivers(served, settings.waivers().keySet());
         changed.put(model.id(), Optional.of(new Added(served, settings)));
     }
 
-    boolean canHaveMarks(ModelId id) {
+    /** A mistyped name would waive nothing. A new version only gets a warning: it inherits waivers of rules that it may have mended. */
+    private void checkWaivers(ServedModel served, Set<String> waived) {
+        ModelId id = served.model().id();
+        Optional<Set<String>> present =
+                models.settings(id).map(settings -> settings.waivers().keySet());
+        for (String rule : new TreeSet<>(Sets.difference(waived, present.orElse(Set.of())))) {
+            if (served.validator().hasRule(rule)) {
+                notices.add("model " + id + ": the rule " + rule + " is waived on all its targets");
+            } else if (present.isEmpty()) {
+                notices.add("model " + id + " has no rule " + rule + ", so that waiver has no effect");
+            } else {
+                violations.add(new Violation(
+                        ModelCatalog.entry(id).child("waiver"),
+                        "waiver",
+                        rule,
+                        "the model has no such rule that can be waived; take the name from the refusal, or from 'trimtab violations'",
+                        null));
+            }
+        }
+    }
+
+    /** The rules that are waived once the candidate is committed. */
+    Set<String> waived(ModelId id) {
+        return changed.getOrDefault(id, Optional.empty())
+                .map(added -> added.settings().waivers())
+                .orElseGet(() -> models.waivers(id))
+                .keySet();
+    }
+
+    /** Only such a model has settings: marked secrets, and waivers. */
+    boolean isAdded(ModelId id) {
         return !models.isBuiltIn(id);
     }
 
@@ -139,7 +173,7 @@ public final class ModelChanges {
                 || marks.getOrDefault(leaf.root(), leaf.root().marks()).leaves().contains(leaf);
     }
 
-    /** Adds what becomes secret, or readable. */
+    /** Adds what becomes secret, readable or waived. */
     Notices told(Notices others) {
         return others.withWarnings(notices);
     }

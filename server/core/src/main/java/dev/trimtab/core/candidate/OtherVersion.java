@@ -11,12 +11,12 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.validation.Validator;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,8 +34,10 @@ public final class OtherVersion {
     private final ServedModel other;
     private final MigrationPath there;
     private final MigrationPath back;
+    private final Models models;
 
-    private OtherVersion(ServedModel own, ServedModel other, MigrationPath there, MigrationPath back) {
+    private OtherVersion(ServedModel own, ServedModel other, MigrationPath there, MigrationPath back, Models models) {
+        this.models = models;
         this.own = own;
         this.other = other;
         this.there = there;
@@ -45,8 +47,8 @@ public final class OtherVersion {
     /** Empty unless plugins bring migrations in both directions. */
     public static Optional<OtherVersion> find(ServedModel own, ServedModel other, Models models, Plugins plugins) {
         return declared(own, other, models, plugins)
-                .flatMap(there ->
-                        declared(other, own, models, plugins).map(back -> new OtherVersion(own, other, there, back)));
+                .flatMap(there -> declared(other, own, models, plugins)
+                        .map(back -> new OtherVersion(own, other, there, back, models)));
     }
 
     private static Optional<MigrationPath> declared(ServedModel from, ServedModel to, Models models, Plugins plugins) {
@@ -120,13 +122,9 @@ public final class OtherVersion {
         NormalizedNode root = TreeEdits.after(draft.finish())
                 .readNode(YangInstanceIdentifier.of())
                 .orElseThrow();
-        List<Violation> broken =
-                new ArrayList<>(other.validator().validateAll(root).violations());
-        if (!broken.isEmpty()) {
-            broken.removeAll(
-                    Set.copyOf(other.validator().validateAll(shown.root()).violations()));
-        }
-        failIfAny(shown.target(), broken);
+        Set<String> waived = models.waivers(id()).keySet();
+        var tolerance = new Tolerance(waived, other.validator().violatedIn(shown.root(), waived));
+        failIfAny(shown.target(), other.validator().validateAll(root, tolerance).violations());
         return root;
     }
 

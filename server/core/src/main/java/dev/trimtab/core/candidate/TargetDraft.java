@@ -34,6 +34,7 @@ public final class TargetDraft {
     private final LoadedModel model;
     private final Optional<CatalogChanges.Migrating> migration;
     private final Mistakes mistakes;
+    private final Tolerances tolerances;
     private final UsedValues usedValues;
 
     /** The targets whose backends may get an allocated value. */
@@ -51,7 +52,9 @@ public final class TargetDraft {
             Optional<CatalogChanges.Migrating> migration,
             List<Step> steps,
             UsedValues usedValues,
+            Tolerances tolerances,
             Mistakes mistakes) {
+        this.tolerances = tolerances;
         this.baseSnapshot = baseSnapshot;
         this.model = baseSnapshot.tree().served().model();
         this.migration = migration;
@@ -139,7 +142,7 @@ public final class TargetDraft {
             Payload payload = Payload.of(all);
             migration.ifPresent(begun -> payload.add(YangInstanceIdentifier.of(), begun.root()));
             Consumer<TreeDraft> own = draft -> change(all, draft);
-            return ValidatedChange.of(baseSnapshot, own.andThen(output), payload);
+            return ValidatedChange.of(baseSnapshot, own.andThen(output), payload, tolerances);
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             // The tree's own checks are the last line of defence; ours have passed or could not run.
             throw new Failure.Invalid(

@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.core.command.WaiverHint;
 import dev.trimtab.engine.annotation.AnnotationSweep;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -7,14 +8,16 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -40,9 +43,11 @@ record ValidatedChange(
      * @param changes makes it in a draft; called once a round
      * @param payload what the command writes itself, which is never removed and a violation where it may not exist
      */
-    static ValidatedChange of(WorkingTree.BaseSnapshot baseSnapshot, Consumer<TreeDraft> changes, Payload payload)
+    static ValidatedChange of(
+            WorkingTree.BaseSnapshot baseSnapshot, Consumer<TreeDraft> changes, Payload payload, Tolerances tolerances)
             throws DataValidationFailedException {
         ServedModel served = baseSnapshot.tree().served();
+        Tolerance tolerance = tolerances.of(baseSnapshot);
         List<Instance> gone = new ArrayList<>();
         for (int round = 1; ; round++) {
             var draft = new TreeDraft(baseSnapshot.modify());
@@ -50,7 +55,7 @@ record ValidatedChange(
             gone.forEach(at -> TreeEdits.delete(draft, at));
             DataTreeModification modification = draft.finish();
             DataTreeCandidateTip tip = baseSnapshot.prepare(modification);
-            Verdict verdict = served.validator().validate(baseSnapshot.indexes(), tip);
+            Verdict verdict = served.validator().validate(baseSnapshot.indexes(), tip, tolerance);
             AnnotationSweep sweep = AnnotationSweep.of(served.model(), tip.getRootNode());
             int before = gone.size();
             gone.addAll(sweep.orphans());
@@ -58,13 +63,13 @@ record ValidatedChange(
                     .filter(at -> !at.schema().isKey() && !payload.names(at.id()))
                     .forEach(gone::add);
             if (gone.size() == before || round == ROUNDS_MAX) {
-                return new ValidatedChange(
-                        modification,
-                        tip,
+                List<Violation> violations = new ArrayList<>(explained(
                         verdict,
-                        together(verdict, sweep).stream()
-                                .map(one -> ofDeletion(one, served, tip))
-                                .toList());
+                        served,
+                        tip,
+                        tolerances.models().isAdded(served.model().id())));
+                violations.addAll(sweep.violations());
+                return new ValidatedChange(modification, tip, verdict, violations);
             }
         }
     }
@@ -94,11 +99,20 @@ record ValidatedChange(
                 : violation;
     }
 
-    private static List<Violation> together(Verdict verdict, AnnotationSweep sweep) {
-        return sweep.violations().isEmpty()
-                ? verdict.violations()
-                : Stream.concat(verdict.violations().stream(), sweep.violations().stream())
-                        .toList();
+    /** The first violation of each rule says how to waive it. */
+    private static List<Violation> explained(
+            Verdict verdict, ServedModel served, DataTreeCandidateTip tip, boolean canWaive) {
+        List<Violation> explained = new ArrayList<>();
+        Set<String> named = new HashSet<>();
+        for (Violation found : verdict.violations()) {
+            Violation violation = ofDeletion(found, served, tip);
+            String rule = verdict.rules().getOrDefault(found, "");
+            explained.add(
+                    canWaive && !rule.isEmpty() && named.add(rule)
+                            ? WaiverHint.addTo(violation, served.model().id(), rule)
+                            : violation);
+        }
+        return explained;
     }
 
     private static boolean hasCondition(@Nullable LeafType type) {

@@ -2,6 +2,7 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Jumps;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
@@ -28,23 +29,30 @@ public final class WorkingTrees {
 
     private final AtomicLong appends = new AtomicLong();
     private final Jumps jumps;
+    private final EarlierViolations earlierViolations;
     private final RenderStates renderStates;
     private volatile long term;
     private volatile UsedValues usedValues = UsedValues.NONE;
 
-    public WorkingTrees(Jumps jumps, Supplier<Optional<Renderer>> renderer) {
-        this.jumps = jumps;
+    public WorkingTrees(ConfigStore store, Supplier<Optional<Renderer>> renderer) {
+        this.jumps = store.jumps();
+        this.earlierViolations = new EarlierViolations(store);
         this.renderStates = new RenderStates(this, renderer);
     }
 
     private WorkingTrees(WorkingTrees original) {
         this.jumps = original.jumps;
+        this.earlierViolations = original.earlierViolations;
         this.renderStates = original.renderStates;
         this.usedValues = original.usedValues;
     }
 
     public void avoid(UsedValues values) {
         usedValues = values;
+    }
+
+    EarlierViolations earlierViolations() {
+        return earlierViolations;
     }
 
     UsedValues usedValues() {

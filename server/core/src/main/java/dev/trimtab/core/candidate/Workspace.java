@@ -109,7 +109,13 @@ public final class Workspace {
                     .map(WorkingTree::baseSnapshot)
                     .or(() -> baseSnapshot(target))
                     .orElseThrow(() -> Targets.notFound(target));
-            return new TargetDraft(baseSnapshot, Optional.empty(), List.of(), trees.usedValues(), mistakes);
+            return new TargetDraft(
+                    baseSnapshot,
+                    Optional.empty(),
+                    List.of(),
+                    trees.usedValues(),
+                    new Tolerances(command, trees, catalog, models),
+                    mistakes);
         });
     }
 

@@ -1,13 +1,23 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the author of a command is told beside its difference, as far as they may read it. It is not stored. */
-public record Notices(List<String> warnings, List<Transfer> transfers, List<Ineffective> ineffective) {
+/**
+ * What the author of a command is told beside its difference, as far as they may read it. It is not stored.
+ *
+ * @param broken the violations that an undo, migration or recovery brings back; after an import, all of the target's
+ */
+public record Notices(
+        List<String> warnings,
+        List<Transfer> transfers,
+        List<Ineffective> ineffective,
+        Map<TargetId, BrokenRules> broken) {
     public static final Notices NONE = new Notices(List.of(), List.of(), List.of());
 
     /**
@@ -28,6 +38,19 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
         warnings = List.copyOf(warnings);
         transfers = List.copyOf(transfers);
         ineffective = List.copyOf(ineffective);
+        broken = Map.copyOf(broken);
+    }
+
+    public Notices(List<String> warnings, List<Transfer> transfers, List<Ineffective> ineffective) {
+        this(warnings, transfers, ineffective, Map.of());
+    }
+
+    public BrokenRules brokenAt(TargetId target) {
+        return broken.getOrDefault(target, BrokenRules.NONE);
+    }
+
+    public Notices withBroken(Map<TargetId, BrokenRules> others) {
+        return others.equals(broken) ? this : new Notices(warnings, transfers, ineffective, others);
     }
 
     public Notices withWarning(String warning) {
@@ -37,6 +60,6 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
     public Notices withWarnings(List<String> more) {
         return more.isEmpty()
                 ? this
-                : new Notices(Stream.concat(warnings.stream(), more.stream()).toList(), transfers, ineffective);
+                : new Notices(Stream.concat(warnings.stream(), more.stream()).toList(), transfers, ineffective, broken);
     }
 }

@@ -38,7 +38,7 @@ public record Preview(
      * @param visible as much of the changes as they may read
      * @param told makes of mistakes what they may know
      */
-    public Preview seen(Map<TargetId, TargetChange> visible, UnaryOperator<List<Mistake>> told) {
-        return new Preview(bases, targets, visible, told.apply(refused), told.apply(broken), notices);
+    public Preview seen(Map<TargetId, TargetChange> visible, UnaryOperator<List<Mistake>> told, Notices readable) {
+        return new Preview(bases, targets, visible, told.apply(refused), told.apply(broken), readable);
     }
 }

@@ -96,7 +96,7 @@ public final class Committer {
             Supplier<Optional<Renderer>> renderer) {
         this.store = store;
         this.settings = settings;
-        this.trees = new WorkingTrees(store.jumps(), renderer);
+        this.trees = new WorkingTrees(store, renderer);
         this.locks = new TargetLocks(trees);
         this.patience = settings.patience();
         this.queue = new CommandQueue(settings.queueMax());

@@ -178,13 +178,27 @@ public final class Models {
     public SecretPaths secrets(ModelId id) {
         return settings(id)
                 .map(ModelSettings::secrets)
-                .orElseGet(() -> added().stream()
-                        .filter(other -> other.name().equals(id.name()))
-                        .max(ORDER)
-                        .flatMap(this::settings)
+                .orElseGet(() -> newestVersion(id)
                         .map(ModelSettings::secrets)
                         .orElse(SecretPaths.NONE)
                         .decided());
+    }
+
+    /** The reasons of a model's waivers, by rule. A new model has those of its newest version. */
+    public Map<String, String> waivers(ModelId id) {
+        return isBuiltIn(id)
+                ? Map.of()
+                : settings(id)
+                        .or(() -> newestVersion(id))
+                        .map(ModelSettings::waivers)
+                        .orElse(Map.of());
+    }
+
+    private Optional<ModelSettings> newestVersion(ModelId id) {
+        return added().stream()
+                .filter(other -> other.name().equals(id.name()))
+                .max(ORDER)
+                .flatMap(this::settings);
     }
 
     /** Serves a model no more, unless it is built in; nothing happens where it is not served. */

@@ -75,7 +75,8 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
         return new Notices(
                 warnings.stream().distinct().toList(),
                 rendered.transfers(),
-                ineffective.stream().distinct().toList());
+                ineffective.stream().distinct().toList(),
+                rendered.broken());
     }
 
     private List<String> ofSettings(Principal principal, Change change) {

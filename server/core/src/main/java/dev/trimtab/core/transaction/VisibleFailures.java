@@ -10,6 +10,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.WaiverHint;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -155,6 +156,18 @@ record VisibleFailures(Authorizer authorizer) {
                 .toList();
     }
 
+    /** A violation whose values the reader has not written. The message may quote a value of an entry that is hidden for its key. */
+    static Violation ofStored(Violation violation, PolicyDecision reader) {
+        return reader.hidesKeyOf(violation.path())
+                ? new Violation(
+                        reader.masked(violation.path()),
+                        violation.rule(),
+                        null,
+                        "this rule is broken in an entry with a secret key",
+                        violation.appTag())
+                : masked(seen(violation, List.of(), reader), reader);
+    }
+
     private static Violation masked(Violation violation, PolicyDecision reader) {
         return new Violation(
                 reader.masked(violation.path()),
@@ -170,7 +183,8 @@ record VisibleFailures(Authorizer authorizer) {
     }
 
     private static Violation seen(Violation violation, List<Path> hidden, PolicyDecision reader) {
-        String message = violation.message();
+        int hint = WaiverHint.indexIn(violation.message());
+        String message = violation.message().substring(0, hint);
         Matcher other = OTHER_ENTRY.matcher(message);
         if (violation.rule().equals("unique") && other.matches() && !mayRead(reader, other.group(2))) {
             message = other.group(1) + SOMEWHERE;
@@ -183,7 +197,12 @@ record VisibleFailures(Authorizer authorizer) {
             message = message.replace(path.toString(), SOMEWHERE);
         }
         String value = reader.access(violation.path()) == Access.NONE ? null : violation.value();
-        return new Violation(violation.path(), violation.rule(), value, message, violation.appTag());
+        return new Violation(
+                violation.path(),
+                violation.rule(),
+                value,
+                message + violation.message().substring(hint),
+                violation.appTag());
     }
 
     private static boolean mayRead(PolicyDecision reader, String path) {

@@ -21,12 +21,14 @@ final class VisibleResults {
     private final DryRunChanges dryRuns;
     private final AllocatedValues allocated;
     private final VisibleFailures failures;
+    private final StoredViolations violations;
 
     VisibleResults(Models models, Targets targets, Authorizer authorizer, Jumps jumps, RenderStates renderStates) {
         this.changes = new VisibleChanges(models, authorizer);
         this.dryRuns = new DryRunChanges(changes, targets, authorizer, jumps);
         this.allocated = new AllocatedValues(models, targets, authorizer, renderStates);
         this.failures = new VisibleFailures(authorizer);
+        this.violations = new StoredViolations(models, authorizer);
     }
 
     /** @param effects asks the adapters for the destructive effects */
@@ -34,6 +36,7 @@ final class VisibleResults {
         // It is committed, so nothing may refuse it any more.
         CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> changes.of(whole, command.principal())
                 .withAllocated(allocated.of(command, whole.targets()))
+                .withNotices(violations.seenBy(command.principal(), whole.notices()))
                 .asUndo(command.isUndoAtBackends())
                 .withEffects(effects.get()));
         return command.dryRun()
@@ -48,7 +51,10 @@ final class VisibleResults {
 
     /** @param allowed the command with only the operations that its principal may do */
     Preview preview(Command command, Command allowed, Preview whole) {
-        return whole.seen(dryRuns.of(allowed, whole.changes()), mistaken -> failures.of(command, mistaken));
+        return whole.seen(
+                dryRuns.of(allowed, whole.changes()),
+                mistaken -> failures.of(command, mistaken),
+                violations.seenBy(command.principal(), whole.notices()));
     }
 
     VisibleFailures failures() {

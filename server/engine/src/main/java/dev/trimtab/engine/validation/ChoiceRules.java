@@ -22,7 +22,7 @@ final class ChoiceRules {
         for (ChoiceSchema choice : parent.choices()) {
             rules.add(oneCase(parent, choice));
             if (choice.mandatory()) {
-                rules.add(mandatory(parent, choice, compiler));
+                rules.add(mandatory(parent, choice, compiler).named(new RuleName("mandatory", parent, name(choice))));
             }
         }
         return rules;

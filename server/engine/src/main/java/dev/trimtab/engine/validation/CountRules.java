@@ -26,11 +26,11 @@ final class CountRules {
             XSchema parent, XSchema list, ElementCountConstraint bounds, XPathCompiler compiler, List<Rule> rules) {
         Integer most = bounds.getMaxElements();
         if (most != null) {
-            rules.add(atMost(parent, list, most));
+            rules.add(atMost(parent, list, most).named(new RuleName("max-elements", list)));
         }
         Integer least = bounds.getMinElements();
         if (least != null && least > 0) {
-            rules.add(atLeast(parent, list, least, compiler));
+            rules.add(atLeast(parent, list, least, compiler).named(new RuleName("min-elements", list)));
         }
     }
 
@@ -39,7 +39,7 @@ final class CountRules {
             int count = context.storedCount(list);
             if (count > most) {
                 String message = "has " + count + " entries, at most " + most + " are allowed";
-                report.add(Paths.of(context, list), "max-elements", null, message, "too-many-elements");
+                report.add(Paths.of(context, list), "max-elements", count - most, message, "too-many-elements");
             }
         });
     }
@@ -50,7 +50,7 @@ final class CountRules {
             int count = context.storedCount(list);
             if (count < least && MandatoryRules.isRequired(context, list)) {
                 String message = "has " + count + " entries, at least " + least + " are needed";
-                report.add(Paths.of(context, list), "min-elements", null, message, "too-few-elements");
+                report.add(Paths.of(context, list), "min-elements", least - count, message, "too-few-elements");
             }
         });
     }

@@ -169,18 +169,19 @@ record CountedUniqueness(XSchema list, XSchema scope, List<List<XSchema>> leaves
     }
 
     /** @param broken reports an instance of the node that has the statement */
-    KeyIndex index(XPathCompiler compiler, Rule.Check broken) {
+    KeyIndex index(XPathCompiler compiler, Rule.Check broken, RuleName name) {
         return UniqueRules.index(
                 list,
                 scope,
                 leaves,
                 compiler,
-                (entries, report) -> entries.forEach(entry -> {
+                (entry, _, report) -> {
                     XNode at = entry;
                     for (XSchema step : context) {
                         at = requireNonNull(at.firstChild(step));
                     }
                     broken.on(at, report);
-                }));
+                },
+                name);
     }
 }

@@ -21,24 +21,25 @@ final class KeyIndex extends Task {
     /** Reports what is wrong with instances that share a key. */
     @FunctionalInterface
     interface Sharing {
-        /** Reports two or more instances. */
-        void check(List<XNode> nodes, Report report);
+        /** Reports one of them. */
+        void check(XNode node, XNode other, Report report);
     }
 
-    private KeyIndex(XSchema context, List<Reading> readings, Keys keys, @Nullable Sharing sharing) {
-        super(context, readings, false);
+    private KeyIndex(
+            XSchema context, List<Reading> readings, Keys keys, @Nullable Sharing sharing, @Nullable RuleName name) {
+        super(context, readings, false, name);
         this.keys = keys;
         this.sharing = sharing;
     }
 
     /** An index of the instances of {@code context}. */
     static KeyIndex of(XSchema context, List<Reading> readings, Keys keys) {
-        return new KeyIndex(context, readings, keys, null);
+        return new KeyIndex(context, readings, keys, null, null);
     }
 
     /** An index whose keys are meant to have one instance each. */
-    static KeyIndex ofUnique(XSchema context, List<Reading> readings, Keys keys, Sharing sharing) {
-        return new KeyIndex(context, readings, keys, sharing);
+    static KeyIndex ofUnique(XSchema context, List<Reading> readings, Keys keys, Sharing sharing, RuleName name) {
+        return new KeyIndex(context, readings, keys, sharing, name);
     }
 
     /** Its number among the indexes of the model; given while the model is compiled. */

@@ -20,7 +20,7 @@ final class MandatoryRules {
             if (child.node().isKey()) {
                 rules.add(rule(parent, child, "key", compiler));
             } else if (child.node().mandatory() && isSingle(child)) {
-                rules.add(rule(parent, child, "mandatory", compiler));
+                rules.add(rule(parent, child, "mandatory", compiler).named(new RuleName("mandatory", child)));
             }
         }
         return rules;
@@ -39,7 +39,7 @@ final class MandatoryRules {
                 Change.ANY,
                 (context, report) -> {
                     if (context.storedChild(child) == null && isRequired(context, child)) {
-                        report.add(Paths.of(context, child), name, null, message, null);
+                        report.add(Paths.of(context, child), name, 0, message, null);
                     }
                 });
     }

@@ -41,17 +41,19 @@ final class MustRules {
         if (condition == null) {
             return Optional.empty();
         }
+        var name = new RuleName("must", node, text);
         Rule.Check broken = (context, report) -> report.add(context, "must", message, appTag);
         Optional<CountedUniqueness> unique = CountedUniqueness.of(node, ((BoundExpression) must.getXpath()).root());
         if (unique.isPresent()) {
-            indexes.add(unique.get().index(compiler, broken));
+            indexes.add(unique.get().index(compiler, broken, name));
             return Optional.empty();
         }
         return Optional.of(Rule.of(node, condition.dependencies(), (context, report) -> {
-            if (!condition.holds(context)) {
-                broken.on(context, report);
-            }
-        }));
+                    if (!condition.holds(context)) {
+                        broken.on(context, report);
+                    }
+                })
+                .named(name));
     }
 
     private static String text(MustDefinition must) {

@@ -66,7 +66,9 @@ final class ReferenceRules {
     private void addTo(RuleIndex.Builder rules) {
         List<Reading> readings =
                 references.stream().flatMap(each -> each.readings().stream()).toList();
-        Rule rule = Rule.of(node, readings, this::check).dependingOn(compiler.existence(node));
+        Rule rule = Rule.of(node, readings, this::check)
+                .named(new RuleName(references.getFirst().name(), node))
+                .dependingOn(compiler.existence(node));
         Rule added = rules.add(rule);
         for (Reference each : references) {
             each.indexes().forEach(rules::add);

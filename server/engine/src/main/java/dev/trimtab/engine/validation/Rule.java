@@ -6,6 +6,7 @@ import dev.trimtab.engine.xpath.XPath;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One constraint of the model, compiled. Equal only to itself. */
 final class Rule extends Task {
@@ -29,8 +30,9 @@ final class Rule extends Task {
             List<Reading> readings,
             boolean orderMatters,
             boolean decidesExistence,
-            IndexedCheck check) {
-        super(context, readings, orderMatters);
+            IndexedCheck check,
+            @Nullable RuleName name) {
+        super(context, readings, orderMatters, name);
         this.decidesExistence = decidesExistence;
         this.check = check;
     }
@@ -41,17 +43,17 @@ final class Rule extends Task {
 
     /** A rule for the instances of {@code context} that every change of what it reads can break. */
     static Rule of(XSchema context, XPath.Dependencies reads, Check check) {
-        return new Rule(context, Reading.of(reads), reads.orderMatters(), false, simple(check));
+        return new Rule(context, Reading.of(reads), reads.orderMatters(), false, simple(check), null);
     }
 
     /** A rule that reads as the readings say, and no order of siblings. */
     static Rule of(XSchema context, List<Reading> readings, IndexedCheck check) {
-        return new Rule(context, readings, false, false, check);
+        return new Rule(context, readings, false, false, check, null);
     }
 
     /** A rule that says whether the instances of {@code context} may exist. */
     static Rule ofExistence(XSchema context, XPath.Dependencies reads, Check check) {
-        return new Rule(context, Reading.of(reads), reads.orderMatters(), true, simple(check));
+        return new Rule(context, Reading.of(reads), reads.orderMatters(), true, simple(check), null);
     }
 
     /**
@@ -64,12 +66,16 @@ final class Rule extends Task {
         List<Place> places =
                 below.stream().map(node -> new Place(node, context)).toList();
         List<Reading> readings = Reading.with(Reading.of(places, breaking), Reading.of(more));
-        return new Rule(context, readings, more.orderMatters(), false, simple(check));
+        return new Rule(context, readings, more.orderMatters(), false, simple(check), null);
+    }
+
+    Rule named(RuleName name) {
+        return new Rule(context(), readings(), orderMatters(), decidesExistence, check, name);
     }
 
     /** The same rule, which reads as the readings say. */
     Rule withReadings(List<Reading> others) {
-        return new Rule(context(), others, orderMatters(), decidesExistence, check);
+        return new Rule(context(), others, orderMatters(), decidesExistence, check, name());
     }
 
     /** The same rule, where the existence of the context depends on more. */
@@ -81,7 +87,8 @@ final class Rule extends Task {
                         Reading.with(readings(), Reading.ofExistence(existence)),
                         orderMatters() || existence.orderMatters(),
                         decidesExistence,
-                        check);
+                        check,
+                        name());
     }
 
     /** Whether it is about the existence of its context, and has to be asked of every instance. */

@@ -148,6 +148,10 @@ final class RuleIndex {
                         .anyMatch(reading -> !reading.place().schema().isWithin(node));
     }
 
+    boolean hasRule(String name) {
+        return own.values().stream().flatMap(List::stream).map(Task::name).anyMatch(one -> one != null && one.is(name));
+    }
+
     List<Task> tasksOf(XSchema node) {
         return own.getOrDefault(node, List.of());
     }

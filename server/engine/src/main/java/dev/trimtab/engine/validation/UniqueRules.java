@@ -8,7 +8,6 @@ import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.opendaylight.yangtools.yang.common.QName;
@@ -44,12 +43,17 @@ final class UniqueRules {
         String names = String.join(
                 " and ",
                 leaves.stream().map(steps -> steps.getLast().node().name()).toList());
+        String argument = String.join(
+                " ",
+                leaves.stream().map(steps -> steps.getLast().node().toString()).toList());
         return index(
                 list,
                 requireNonNull(list.parent()),
                 leaves,
                 compiler,
-                (entries, report) -> reportAll(entries, names, report));
+                (entry, other, report) -> report.add(
+                        entry, "unique", "has the same " + names + " as " + Paths.of(other), "data-not-unique"),
+                new RuleName("unique", list, argument));
     }
 
     /**
@@ -59,8 +63,14 @@ final class UniqueRules {
      * @param leaves the way from an entry to each
      */
     static KeyIndex index(
-            XSchema list, XSchema scope, List<List<XSchema>> leaves, XPathCompiler compiler, KeyIndex.Sharing sharing) {
-        return KeyIndex.ofUnique(list, readings(list, leaves, compiler), entry -> key(entry, scope, leaves), sharing);
+            XSchema list,
+            XSchema scope,
+            List<List<XSchema>> leaves,
+            XPathCompiler compiler,
+            KeyIndex.Sharing sharing,
+            RuleName name) {
+        return KeyIndex.ofUnique(
+                list, readings(list, leaves, compiler), entry -> key(entry, scope, leaves), sharing, name);
     }
 
     /** The leaves, and what decides whether their defaults are in use. */
@@ -97,21 +107,6 @@ final class UniqueRules {
             key.add(around);
         }
         return List.of(key.size() == 1 ? key.getFirst() : List.copyOf(key));
-    }
-
-    /** Each of the entries is at fault as much as the others. */
-    private static void reportAll(List<XNode> entries, String names, Report report) {
-        List<XNode> same = entries.stream()
-                .sorted(Comparator.comparing(entry -> Paths.of(entry).toString()))
-                .toList();
-        for (XNode entry : same) {
-            if (report.isFull()) {
-                return;
-            }
-            XNode other = entry.equals(same.getFirst()) ? same.getLast() : same.getFirst();
-            String message = "has the same " + names + " as " + Paths.of(other);
-            report.add(Paths.of(entry), "unique", null, message, "data-not-unique");
-        }
     }
 
     /** The data nodes on the way to a leaf; choices and cases have no node. */

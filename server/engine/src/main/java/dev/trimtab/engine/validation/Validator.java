@@ -1,5 +1,6 @@
 package dev.trimtab.engine.validation;
 
+import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.engine.schema.Existence;
@@ -20,7 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
@@ -88,7 +91,7 @@ public final class Validator {
     }
 
     /**
-     * Checks what a change can have touched; equals {@link #validateAll} of the result if the configuration was valid before,
+     * The violations that a change adds: those of {@link #validateAll} of the result that the configuration did not have before,
      * except that a conflict of {@code exclusive} or {@code disjoint} is reported only at the leaves that the change concerns. A tree
      * without any content is no configuration yet: it breaks nothing, and the first change of it is checked as a whole.
      *
@@ -97,22 +100,31 @@ public final class Validator {
      * @return the verdict, with the indexes of the tree after the change
      */
     public Verdict validate(ConstraintIndexes known, DataTreeCandidate candidate) {
-        return validate(known, candidate, true);
+        return validate(known, candidate, Tolerance.NONE);
+    }
+
+    /** The same for a change that may add some. */
+    public Verdict validate(ConstraintIndexes known, DataTreeCandidate candidate, Tolerance tolerance) {
+        return validate(known, candidate, tolerance, true);
     }
 
     /**
-     * The indexes of the tree after a change that is known to be valid. What is {@link ConstraintIndexes#UNKNOWN} stays so.
+     * The indexes of the tree after a change that needs no check. What is {@link ConstraintIndexes#UNKNOWN} stays so.
      *
      * @param known the indexes of the tree before the change
      * @param candidate a change of a whole tree
      */
     public ConstraintIndexes follow(ConstraintIndexes known, DataTreeCandidate candidate) {
-        return known.isKnown() ? validate(known, candidate, false).indexes() : known;
+        return known.isKnown()
+                ? validate(known, candidate, Tolerance.NONE, false).indexes()
+                : known;
     }
 
     /** What is known about a tree: {@code indexes}, or else what there is to know, for which all of the tree is read. */
     public ConstraintIndexes known(ConstraintIndexes indexes, NormalizedNode root) {
-        return indexes.isKnown() ? indexes : validateAll(root, false).indexes();
+        return indexes.isKnown()
+                ? indexes
+                : validateAll(root, new Report(), false).indexes();
     }
 
     /**
@@ -126,15 +138,17 @@ public final class Validator {
      */
     public List<Violation> referring(
             ConstraintIndexes known, NormalizedNode before, NormalizedNode after, Predicate<Path> wanted) {
-        var report = new Report(
-                violation -> ReferenceRules.APP_TAG.equals(violation.appTag()) && wanted.test(violation.path()));
+        var others = new Tolerance(
+                Set.of(),
+                breach -> !ReferenceRules.APP_TAG.equals(breach.violation().appTag())
+                        || !wanted.test(breach.violation().path()));
         var changed = new Delta(before.name(), before, after, null);
         return validate(
                         known(known, before),
                         new XTree(schema, before).root(),
                         new XTree(schema, after).root(),
                         changed,
-                        report,
+                        others,
                         true)
                 .violations();
     }
@@ -145,7 +159,43 @@ public final class Validator {
      * @param root the whole tree
      */
     public Verdict validateAll(NormalizedNode root) {
-        return validateAll(root, true);
+        return validateAll(root, Tolerance.NONE);
+    }
+
+    public Verdict validateAll(NormalizedNode root, Tolerance tolerance) {
+        return validateAll(root, new Report(tolerance, null), true);
+    }
+
+    /** The violations of a stored configuration at the paths that are {@code wanted}. Reads all of it. */
+    public BrokenRules brokenRules(NormalizedNode root, Set<String> waived, Predicate<Path> wanted) {
+        var found = new BrokenRules.Builder();
+        forEachBreach(root, waived, breach -> {
+            if (wanted.test(breach.violation().path())) {
+                found.add(breach);
+            }
+        });
+        return found.build();
+    }
+
+    /** Tests whether a configuration has a violation, which may come from another version of the model. The first test reads all of it. */
+    public Predicate<Breach> violatedIn(NormalizedNode root, Set<String> waived) {
+        Supplier<Breaches> all = Suppliers.memoize(() -> {
+            var found = new Breaches();
+            forEachBreach(root, waived, found::add);
+            return found;
+        });
+        return breach -> all.get().cover(breach);
+    }
+
+    private void forEachBreach(NormalizedNode root, Set<String> waived, Consumer<Breach> each) {
+        if (!((ContainerNode) root).isEmpty()) {
+            validateAll(root, Report.to(waived, each), true);
+        }
+    }
+
+    /** Whether a rule that can be waived has this name. */
+    public boolean hasRule(String name) {
+        return index.hasRule(name);
     }
 
     /**
@@ -156,7 +206,7 @@ public final class Validator {
     public ConstraintIndexes indexes(ConstraintIndexes known, NormalizedNode root) {
         return known.isKnown() || ((ContainerNode) root).isEmpty()
                 ? known
-                : validateAll(root, false).indexes();
+                : validateAll(root, new Report(), false).indexes();
     }
 
     /**
@@ -246,7 +296,7 @@ public final class Validator {
         return new XTree(schema, root).root();
     }
 
-    private Verdict validate(ConstraintIndexes known, DataTreeCandidate candidate, boolean check) {
+    private Verdict validate(ConstraintIndexes known, DataTreeCandidate candidate, Tolerance tolerance, boolean check) {
         if (!candidate.getRootPath().isEmpty()) {
             throw new IllegalArgumentException("a change of a subtree: " + candidate.getRootPath());
         }
@@ -256,22 +306,23 @@ public final class Validator {
         if (after == null) {
             // The library's candidate for no change has no data either.
             boolean isSame = changed.modificationType() == ModificationType.UNMODIFIED;
-            return new Verdict(List.of(), Set.of(), isSame ? known : ConstraintIndexes.empty(index.slots()), List.of());
+            return new Report().toVerdict(isSame ? known : ConstraintIndexes.empty(index.slots()));
         }
         if (before == null || ((ContainerNode) before).isEmpty()) {
-            return validateAll(after, check);
+            return validateAll(after, new Report(tolerance, null), check);
         }
         return validate(
                 known(known, before),
                 new XTree(schema, before).root(),
                 new XTree(schema, after).root(),
                 Delta.ofRoot(before.name(), changed),
-                new Report(),
+                tolerance,
                 check);
     }
 
     private Verdict validate(
-            ConstraintIndexes known, XNode before, XNode after, Delta changed, Report report, boolean check) {
+            ConstraintIndexes known, XNode before, XNode after, Delta changed, Tolerance tolerance, boolean check) {
+        var report = new Report(tolerance, new Baseline(before, known));
         var agenda = new Agenda(index);
         var readers = new Readers(index, agenda, known, after);
         new ChangeWalk(index, agenda, readers).children(before, after, changed);
@@ -282,8 +333,7 @@ public final class Validator {
         return report.toVerdict(indexes);
     }
 
-    private Verdict validateAll(NormalizedNode root, boolean check) {
-        var report = new Report();
+    private Verdict validateAll(NormalizedNode root, Report report, boolean check) {
         var tree = new WholeTree(index, new XTree(schema, root).root(), report);
         ConstraintIndexes indexes = tree.indexes();
         if (check) {

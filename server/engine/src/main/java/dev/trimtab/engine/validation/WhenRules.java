@@ -31,9 +31,10 @@ final class WhenRules {
     private static Rule rule(XSchema node, When when, XPath condition) {
         String message = "does not exist here: its condition '" + when.text() + "' is not true";
         return Rule.ofExistence(node, condition.dependencies(), (context, report) -> {
-            if (context.stored() != null && !condition.holds(context)) {
-                report.addWithered(context, message);
-            }
-        });
+                    if (context.stored() != null && !condition.holds(context)) {
+                        report.addWithered(context, message);
+                    }
+                })
+                .named(new RuleName("when", node, when.text()));
     }
 }

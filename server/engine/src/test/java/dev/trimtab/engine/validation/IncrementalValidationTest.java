@@ -10,6 +10,7 @@ import dev.trimtab.testing.Scale;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
-/** The invariant of the package: for a change of a valid configuration, the incremental answer is the full one. */
+/** The invariant of the package: the incremental answer is the full one, less the violations that were there before. */
 class IncrementalValidationTest {
     private static final int EDITS = Scale.of(600, 3000);
     private static final LoadedModel MODEL = Models.resource("rules");
@@ -87,6 +88,42 @@ class IncrementalValidationTest {
                         "unique",
                         "instance-identifier",
                         "union");
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void incrementalFindsWhatAnEditAddsToStoredViolations(long seed) throws DataValidationFailedException {
+        var edits = new RandomEdits(new Random(seed));
+        DataTree tree = MODEL.newTree();
+        ConstraintIndexes indexes = ConstraintIndexes.UNKNOWN;
+        int tolerated = 0;
+
+        for (int i = 0; i < EDITS; i++) {
+            DataTreeModification modification = tree.takeSnapshot().newModification();
+            edits.apply(MODEL.root(), modification);
+            DataTreeCandidate candidate = prepare(tree, modification);
+            if (candidate == null || candidate.getRootNode().dataAfter() == null) {
+                continue;
+            }
+            var stored = new Tolerance(
+                    Set.of(), VALIDATOR.violatedIn(candidate.getRootNode().getDataBefore(), Set.of()));
+
+            Verdict incremental = VALIDATOR.validate(indexes, candidate);
+
+            Verdict full = VALIDATOR.validateAll(candidate.getRootNode().dataAfter(), stored);
+            assertThat(incremental.violations())
+                    .as("edit %d: %s", i, modification)
+                    .isEqualTo(full.violations());
+            assertThat(incremental.falseWhenNodes()).isEqualTo(full.falseWhenNodes());
+            assertThat(incremental.indexes().holdsTheSame(full.indexes()))
+                    .as("the indexes, edit %d", i)
+                    .isTrue();
+            tolerated += full.admitted().total();
+            tree.commit(candidate);
+            indexes = incremental.indexes();
+        }
+
+        assertThat(tolerated).isGreaterThan(EDITS);
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class ApprovalGate {
 
     /** Asks for the approval of all of a command of Git, also of its targets that need none. Returns the refusal for its author. */
     public Optional<Failure.ApprovalRequired> requestWhole(Command command) {
-        return filing.examine(command.principal(), command.operations())
+        return filing.examine(command)
                 .map(needed -> refusal(command.principal(), command.comment(), needed, true)
                         .failure())
                 .filter(Failure.ApprovalRequired.class::isInstance)

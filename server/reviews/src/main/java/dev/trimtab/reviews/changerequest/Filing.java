@@ -64,9 +64,11 @@ public final class Filing {
     }
 
     /** The approval that a change needs; empty if no rule matches. Throws if the change would be refused anyway. */
-    Optional<Referral> examine(Principal author, List<Operation> operations) {
+    Optional<Referral> examine(Command command) {
         return Referral.among(kernel.transactions()
-                .commit(new Command(author, operations).asDryRun())
+                .commit(new Command(command.principal(), command.operations())
+                        .withLineages(command.lineages())
+                        .asDryRun())
                 .objections());
     }
 
@@ -115,7 +117,7 @@ public final class Filing {
             return false;
         }
         try {
-            return examine(command.principal(), command.operations())
+            return examine(command)
                     .filter(plain ->
                             plain.difference().digest().equals(undo.difference().digest()))
                     .isPresent();

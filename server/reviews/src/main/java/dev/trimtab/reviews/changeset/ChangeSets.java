@@ -225,7 +225,7 @@ public final class ChangeSets {
         return edit(owner, id, set -> editor.with(owner, set, operations));
     }
 
-    /** Adds the operations of a command. An undo stays an undo, and an import an import. */
+    /** Makes a new change set hold a command, and nothing else. An undo stays an undo, and an import an import. */
     public void add(String id, Command command) {
         List<Operation> operations = command.operations().stream()
                 .filter(operation -> !(operation instanceof Operation.Require))
@@ -236,7 +236,8 @@ public final class ChangeSets {
         edit(
                 command.principal(),
                 id,
-                set -> editor.with(command.principal(), set, operations).withLineages(lineages));
+                set -> editor.with(command.principal(), set.without(_ -> true), operations)
+                        .withLineages(lineages));
     }
 
     /** Takes one change out. */
@@ -278,7 +279,7 @@ public final class ChangeSets {
     public Optional<CommitResult> dryRun(Principal owner, ChangeSet set) {
         return set.changes().isEmpty()
                 ? Optional.empty()
-                : Optional.of(transactions.tryOut(new Command(owner, set.operations())));
+                : Optional.of(transactions.tryOut(new Command(owner, set.operations()).withLineages(set.lineages())));
     }
 
     /** A target as the change set would leave it, as far as its owner may see it; empty where there is none. */

@@ -53,7 +53,7 @@ public record ModelEntryResource(Models models, Changes changes) {
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
         ApiChangeDto answer = change(
                 call,
-                Stream.concat(Stream.of(operation), unsaidSecrets(id, entry)).toList());
+                Stream.concat(Stream.of(operation), unsaidSettings(id, entry)).toList());
         List<String> warnings = models.findLoaded(id).map(ServedModel::warnings).orElse(List.of());
         Changes.send(
                 ctx,
@@ -61,9 +61,9 @@ public record ModelEntryResource(Models models, Changes changes) {
                         .toList())));
     }
 
-    /** A client that says nothing of secrets reveals none. */
-    private Stream<Operation> unsaidSecrets(ModelId id, byte[] entry) {
-        ObjectNode unsaid = ModelOperations.members(models.secrets(id));
+    /** A client that says nothing of secrets reveals none, and likewise takes back no waiver. */
+    private Stream<Operation> unsaidSettings(ModelId id, byte[] entry) {
+        ObjectNode unsaid = ModelOperations.members(models.secrets(id), models.waivers(id));
         try (JsonParser parser = new JsonFactory().createParser(entry)) {
             while (parser.nextToken() != null) {
                 if (parser.currentToken() == JsonToken.FIELD_NAME) {

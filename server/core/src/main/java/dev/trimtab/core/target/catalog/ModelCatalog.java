@@ -73,7 +73,20 @@ public final class ModelCatalog {
     /** One model's entry, which satisfies the constraints of the system model; empty where it has none. */
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
         return list.find(keys(id), root)
-                .map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves), secrets(leaves)));
+                .map(leaves ->
+                        new ModelSettings(description(id, leaves), plugin(leaves), secrets(leaves), waivers(leaves)));
+    }
+
+    private static Map<String, String> waivers(Map<Path, List<String>> leaves) {
+        Map<String, String> reasons = new HashMap<>();
+        leaves.forEach((path, values) -> {
+            PathElement entry = path.elements().getFirst();
+            if (entry.name().equals("waiver")
+                    && path.elements().getLast().name().equals("reason")) {
+                reasons.put(Objects.requireNonNull(entry.keys().get("rule")), values.getFirst());
+            }
+        });
+        return Map.copyOf(reasons);
     }
 
     private static SecretPaths secrets(Map<Path, List<String>> leaves) {

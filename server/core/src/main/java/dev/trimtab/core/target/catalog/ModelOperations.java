@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The operations on the target {@code system} that add a model and remove it. */
 public final class ModelOperations {
@@ -33,16 +34,17 @@ public final class ModelOperations {
         return ModelCatalog.entry(id);
     }
 
-    /** Adds a model from a source that knows nothing of secrets. It gets or keeps those of {@link Models#secrets}. */
+    /** Adds a model from a source that knows nothing of secrets and waivers. It gets or keeps those that {@link Models} has. */
     public static Operation add(Models models, ModelSettings settings) {
         return add(new ModelSettings(
                 settings.description(),
                 settings.plugin(),
-                models.secrets(settings.description().id())));
+                models.secrets(settings.description().id()),
+                models.waivers(settings.description().id())));
     }
 
-    /** The members of a model's entry that say what is secret. */
-    public static ObjectNode members(SecretPaths secrets) {
+    /** The members of a model's entry that say what is secret, and what is waived. */
+    public static ObjectNode members(SecretPaths secrets, Map<String, String> waivers) {
         ObjectNode members = JsonNodeFactory.instance.objectNode();
         secrets.defaults().ifPresent(defaults -> members.put("default-secrets", defaults));
         secrets.secret().stream()
@@ -51,6 +53,11 @@ public final class ModelOperations {
         secrets.open().stream()
                 .sorted()
                 .forEach(path -> members.withArrayProperty("public-path").add(path));
+        new TreeMap<>(waivers)
+                .forEach((rule, reason) -> members.withArrayProperty("waiver")
+                        .addObject()
+                        .put("rule", rule)
+                        .put("reason", reason));
         return members;
     }
 
@@ -61,7 +68,7 @@ public final class ModelOperations {
             out.writeStartObject();
             write(out, settings.description());
             write(out, settings.plugin());
-            for (var member : members(settings.secrets()).properties()) {
+            for (var member : members(settings.secrets(), settings.waivers()).properties()) {
                 out.writeFieldName(member.getKey());
                 out.writeRawValue(member.getValue().toString());
             }

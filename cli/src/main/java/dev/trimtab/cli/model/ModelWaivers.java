@@ -1,0 +1,80 @@
+package dev.trimtab.cli.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.OperationDto;
+import dev.trimtab.contract.models.ModelDto;
+import dev.trimtab.contract.transactions.TransactionRequestDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.List;
+
+/** {@code models waive}, {@code models waivers} and {@code models enforce}. */
+final class ModelWaivers {
+    private ModelWaivers() {}
+
+    static void waive(Declaration waive) {
+        var name = waive.argument("MODEL", "the model's name");
+        var version = waive.argument("VERSION", "its version, such as 2.1.0");
+        var rule = waive.argument("RULE", "the rule's name, from a refusal or from 'trimtab violations'");
+        var reason = waive.requiredOption("--reason TEXT", "why the rule is wrong");
+        waive.changes(api -> {
+            ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
+            ObjectNode entry = Json.object();
+            entry.putArray("waiver")
+                    .addObject()
+                    .put("rule", rule.get())
+                    .put("reason", reason.get().strip());
+            return commit(new OperationDto("update", "system", null, ModelUpdate.entry(model), entry));
+        });
+    }
+
+    static void enforce(Declaration enforce) {
+        var name = enforce.argument("MODEL", "the model's name");
+        var version = enforce.argument("VERSION", "its version, such as 2.1.0");
+        var rule = enforce.argument("RULE", "the rule's name, from 'trimtab models waivers'");
+        enforce.changes(api -> {
+            ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
+            if (ModelUpdate.setting(api, model, "waiver")
+                    .noneMatch(one -> one.path("rule").asText().equals(rule.get()))) {
+                throw new WrongInputException("the rule '" + rule.get() + "' is not waived");
+            }
+            return commit(new OperationDto(
+                    "delete", "system", null, ModelUpdate.entry(model) + "/waiver[rule=" + rule.get() + "]", null));
+        });
+    }
+
+    static void list(Declaration list) {
+        var name = list.argument("MODEL", "the model's name");
+        var version = list.optionalArgument("VERSION", "such as 2.1.0; default all", "");
+        list.printsJson(
+                api -> {
+                    ObjectNode answer = Json.object();
+                    ArrayNode all = answer.putArray("waivers");
+                    for (ModelDto model : ModelSecrets.added(api, name.get(), version.get())) {
+                        ModelUpdate.setting(api, model, "waiver")
+                                .forEach(one -> all.addObject()
+                                        .put("version", model.version())
+                                        .put("rule", one.path("rule").asText())
+                                        .put("reason", one.path("reason").asText()));
+                    }
+                    return answer;
+                },
+                ModelWaivers::table);
+    }
+
+    private static List<String> table(JsonNode answer) {
+        var table = new Table("version", "rule", "reason");
+        answer.path("waivers").forEach(one -> table.row(one.path("version"), one.path("rule"), one.path("reason")));
+        return table.lines();
+    }
+
+    private static Call<?, ?> commit(OperationDto operation) {
+        return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(List.of(operation)));
+    }
+}
