@@ -77,6 +77,7 @@ nav:
           - how-to/generate-a-client.md
       - Add models and adapters:
           - how-to/add-a-model.md
+          - how-to/handle-broken-rules.md
           - how-to/customise-the-portal.md
           - how-to/check-compatibility.md
           - how-to/migrate-a-model.md

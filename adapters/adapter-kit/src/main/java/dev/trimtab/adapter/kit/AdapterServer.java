@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -51,7 +52,7 @@ public final class AdapterServer implements AutoCloseable {
     public AdapterServer(AdapterSettings settings, LoadedModel model, Backend backend) throws IOException {
         this.backend = backend;
         this.targets = new AdapterTargets(
-                ServedModel.of(model), backend, new AcceptedFiles(settings.folder()), settings.targetsMax());
+                ServedModel.of(model), Tolerance.NONE, backend, new AcceptedFiles(settings.folder()), settings.targetsMax());
         Path folder = settings.credentials();
         var callers = new Callers(folder == null ? null : Credentials.in(folder));
         var address = new InetSocketAddress(settings.address(), settings.port());

@@ -62,9 +62,8 @@ final class AdapterTarget {
      *
      * @param least the term with which a target of this name was released
      */
-    static AdapterTarget open(TargetId id, ServedModel served, Acceptances.OfTarget file, Backend backend, Term least)
+    static AdapterTarget open(TargetId id, TargetTree tree, Acceptances.OfTarget file, Backend backend, Term least)
             throws IOException {
-        var tree = new TargetTree(id, served);
         Acceptances.Accepted accepted = file.read();
         if (!accepted.json().isEmpty()) {
             tree.candidate(accepted.json()).commit();
@@ -224,7 +223,7 @@ final class AdapterTarget {
     /** Any configuration of the model, as the backend would get it. */
     Configuration withDefaults(String json) {
         return new ConfigurationWriter(tree.served())
-                .write(new TargetTree(id, tree.served()).candidate(json).root());
+                .write(tree.empty().candidate(json).root());
     }
 
     Backend backend() {
@@ -280,7 +279,7 @@ final class AdapterTarget {
     }
 
     private List<Configuration> earlier(SetRequest request, Reminder reminder) {
-        var past = new TargetTree(id, tree.served());
+        var past = tree.empty();
         past.candidate(request).commit();
         List<Configuration> earlier = new ArrayList<>();
         List<SetRequest> way = new ArrayList<>();

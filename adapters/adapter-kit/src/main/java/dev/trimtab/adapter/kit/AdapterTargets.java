@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdapterTargets {
     private final ServedModel served;
+private final Tolerance tolerance;
     private final Backend backend;
     private final Acceptances acceptances;
     private final int targetsMax;
@@ -33,8 +35,8 @@ final class AdapterTargets {
     /** The last terms of released targets, the oldest first: a late Set of their master must not begin them again. */
     private final SequencedMap<TargetId, Term> released = new LinkedHashMap<>();
 
-    AdapterTargets(ServedModel served, Backend backend, Acceptances acceptances, int targetsMax) {
-        this.served = served;
+    AdapterTargets(ServedModel served, Tolerance tolerance, Backend backend, Acceptances acceptances, int targetsMax) {
+        this.served = served; this.tolerance = tolerance;
         this.backend = backend;
         this.acceptances = acceptances;
         this.targetsMax = targetsMax;
@@ -125,7 +127,7 @@ final class AdapterTargets {
 
     private AdapterTarget open(TargetId id) throws IOException {
         AdapterTarget target =
-                AdapterTarget.open(id, served, acceptances.of(id), backend, released.getOrDefault(id, Term.NONE));
+                AdapterTarget.open(id, new TargetTree(id, served, tolerance), acceptances.of(id), backend, released.getOrDefault(id, Term.NONE));
         targets.put(id, target);
         return target;
     }

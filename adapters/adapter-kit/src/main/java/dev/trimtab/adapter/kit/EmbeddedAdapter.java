@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Set;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.grpc.GrpcServers;
@@ -11,6 +13,8 @@ import java.time.Clock;
 public final class EmbeddedAdapter implements AutoCloseable {
     /** The server bounds its targets and transactions itself. */
     private static final int UNBOUNDED = Integer.MAX_VALUE;
+/** The server has decided on imported violations and waived rules. */
+private static final Tolerance AS_STORED = new Tolerance(Set.of(), Tolerance.CONSTRAINTS);
 
     private final Backend backend;
     private final AdapterService service;
@@ -19,7 +23,7 @@ public final class EmbeddedAdapter implements AutoCloseable {
     public EmbeddedAdapter(Adapter adapter, AdapterContext context) throws IOException {
         this.backend = adapter.start(context);
         var targets = new AdapterTargets(
-                ServedModel.of(context.model()), backend, new AcceptedMarks(context.storage()), UNBOUNDED);
+                ServedModel.of(context.model()), AS_STORED, backend, new AcceptedMarks(context.storage()), UNBOUNDED);
         this.service = new AdapterService(context.model(), targets, UNBOUNDED, Clock.systemUTC());
         try {
             targets.resume();

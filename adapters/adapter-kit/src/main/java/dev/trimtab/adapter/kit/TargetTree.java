@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
@@ -39,15 +40,21 @@ final class TargetTree {
     private final TargetId target;
     private final ServedModel served;
     private final DataTree tree;
+private final Tolerance tolerance;
     private ConstraintIndexes indexes = ConstraintIndexes.UNKNOWN;
 
-    TargetTree(TargetId target, ServedModel served) {
+    TargetTree(TargetId target, ServedModel served) { this(target, served, Tolerance.NONE); }
+
+TargetTree(TargetId target, ServedModel served, Tolerance tolerance) { this.tolerance = tolerance;
         this.target = target;
         this.served = served;
         this.tree = served.model().newTree();
     }
 
-    /** A valid configuration that is not committed yet. */
+    /** Another tree of the same target, without content. */
+TargetTree empty() { return new TargetTree(target, served, tolerance); }
+
+/** A validated configuration that is not committed yet. */
     final class Candidate {
         private final DataTreeCandidateTip tip;
         private final ConstraintIndexes after;
@@ -120,7 +127,7 @@ final class TargetTree {
             DataTreeModification modification = draft.finish();
             tree.validate(modification);
             DataTreeCandidateTip tip = tree.prepare(modification);
-            Verdict verdict = served.validator().validate(indexes, tip);
+            Verdict verdict = served.validator().validate(indexes, tip, tolerance);
             requireNone(verdict.violations());
             return new Candidate(tip, verdict.indexes());
         } catch (DataValidationFailedException | IllegalArgumentException e) {

@@ -215,7 +215,7 @@ public final class WorkingTree {
         return snapshot(transaction, time);
     }
 
-    /** The same for a stored change, which is valid. Its indexes and its size are found out here, and a changed state of the renderer when it is needed. */
+    /** The same for a stored change, which is not validated again. Its indexes and its size are found out here, and a changed state of the renderer when it is needed. */
     public TargetSnapshot replay(
             UUID append, DataTreeCandidateTip change, boolean isRendered, long transaction, Instant time) {
         BaseSnapshot builtOn = committed;

@@ -4,8 +4,8 @@
  *
  * <p>{@link dev.trimtab.engine.validation.Validator} is the door. At load every statement becomes a {@link
  * dev.trimtab.engine.validation.Rule} with the places it reads, and those become an index; a change then costs what it can have
- * touched, not what the configuration holds. Invariant: for a change of a valid configuration, the incremental answer is the
- * full one.
+ * touched, not what the configuration holds. Invariant: the incremental answer is the full one, less the violations that
+ * the configuration had before.
  */
 @NullMarked
 package dev.trimtab.engine.validation;
