@@ -25,12 +25,12 @@ final class ModelWaivers {
         var reason = waive.requiredOption("--reason TEXT", "why the rule is wrong");
         waive.changes(api -> {
             ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
-            ObjectNode entry = Json.object();
-            entry.putArray("waiver")
-                    .addObject()
-                    .put("rule", rule.get())
-                    .put("reason", reason.get().strip());
-            return commit(new OperationDto("update", "system", null, ModelUpdate.entry(model), entry));
+            return commit(new OperationDto(
+                    "update",
+                    "system",
+                    null,
+                    entry(model, rule.get()),
+                    Json.object().put("reason", reason.get().strip())));
         });
     }
 
@@ -44,8 +44,7 @@ final class ModelWaivers {
                     .noneMatch(one -> one.path("rule").asText().equals(rule.get()))) {
                 throw new WrongInputException("the rule '" + rule.get() + "' is not waived");
             }
-            return commit(new OperationDto(
-                    "delete", "system", null, ModelUpdate.entry(model) + "/waiver[rule=" + rule.get() + "]", null));
+            return commit(new OperationDto("delete", "system", null, entry(model, rule.get()), null));
         });
     }
 
@@ -66,6 +65,10 @@ final class ModelWaivers {
                     return answer;
                 },
                 ModelWaivers::table);
+    }
+
+    private static String entry(ModelDto model, String rule) {
+        return ModelUpdate.entry(model) + "/waiver[rule=" + rule + "]";
     }
 
     private static List<String> table(JsonNode answer) {

@@ -114,17 +114,23 @@ class SecretsTest {
     }
 
     @Test
-void onlyAnAdministratorWaivesARuleAndItsViolationsShowNoSecret() {
-String waiver = "/api/v1/targets/system/data?path=/system/models/model[name=doors][version=1.0.0]/waiver[rule=leafref:/door/master]";
-assertThat(server.sendAs("olga", "PUT", waiver, "{'reason':'no safes'}").status()).isIn(403, 404);
-ok("admin", "PUT", waiver, "{'reason':'no safes'}");
-ok("olga", "PUT", FRONT, "{'name':'front','master':'barracuda'}");
-ok("admin", "DELETE", waiver, "");
+    void onlyAnAdministratorWaivesARuleAndItsViolationsShowNoSecret() {
+        String waiver =
+                "/api/v1/targets/system/data?path=/system/models/model[name=doors][version=1.0.0]/waiver[rule=leafref:/door/master]";
+        assertThat(server.sendAs("olga", "PUT", waiver, "{'reason':'no safes'}").status())
+                .isIn(403, 404);
+        ok("admin", "PUT", waiver, "{'reason':'no safes'}");
+        ok("olga", "PUT", FRONT, "{'name':'front','master':'barracuda'}");
+        ok("admin", "DELETE", waiver, "");
 
-assertThat(ok("olga", "GET", "/api/v1/targets/house/violations?path=/door", "").body().toString()).contains("/door[name=front]/master", "leafref:/door/master").doesNotContain(VALUES);
-}
+        assertThat(ok("olga", "GET", "/api/v1/targets/house/violations?path=/door", "")
+                        .body()
+                        .toString())
+                .contains("/door[name=front]/master", "leafref:/door/master")
+                .doesNotContain(VALUES);
+    }
 
-@Test
+    @Test
     void secretIsMaskedForWhomMayNotReadSecretsWhateverItsType() {
         assertThat(seen("olga", FRONT)).isEqualTo(MASKED);
         assertThat(seen("admin", FRONT)).isEqualTo(WHOLE.replace('\'', '"'));

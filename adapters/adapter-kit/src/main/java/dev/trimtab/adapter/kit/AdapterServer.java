@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -52,7 +52,11 @@ public final class AdapterServer implements AutoCloseable {
     public AdapterServer(AdapterSettings settings, LoadedModel model, Backend backend) throws IOException {
         this.backend = backend;
         this.targets = new AdapterTargets(
-                ServedModel.of(model), Tolerance.NONE, backend, new AcceptedFiles(settings.folder()), settings.targetsMax());
+                ServedModel.of(model),
+                Tolerance.NONE,
+                backend,
+                new AcceptedFiles(settings.folder()),
+                settings.targetsMax());
         Path folder = settings.credentials();
         var callers = new Callers(folder == null ? null : Credentials.in(folder));
         var address = new InetSocketAddress(settings.address(), settings.port());

@@ -3,7 +3,6 @@ package dev.trimtab.adapter.kit;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.GetResponse;

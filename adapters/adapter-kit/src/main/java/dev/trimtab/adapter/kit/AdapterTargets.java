@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdapterTargets {
     private final ServedModel served;
-private final Tolerance tolerance;
+    private final Tolerance tolerance;
     private final Backend backend;
     private final Acceptances acceptances;
     private final int targetsMax;
@@ -36,7 +36,8 @@ private final Tolerance tolerance;
     private final SequencedMap<TargetId, Term> released = new LinkedHashMap<>();
 
     AdapterTargets(ServedModel served, Tolerance tolerance, Backend backend, Acceptances acceptances, int targetsMax) {
-        this.served = served; this.tolerance = tolerance;
+        this.served = served;
+        this.tolerance = tolerance;
         this.backend = backend;
         this.acceptances = acceptances;
         this.targetsMax = targetsMax;
@@ -126,8 +127,12 @@ private final Tolerance tolerance;
     }
 
     private AdapterTarget open(TargetId id) throws IOException {
-        AdapterTarget target =
-                AdapterTarget.open(id, new TargetTree(id, served, tolerance), acceptances.of(id), backend, released.getOrDefault(id, Term.NONE));
+        AdapterTarget target = AdapterTarget.open(
+                id,
+                new TargetTree(id, served, tolerance),
+                acceptances.of(id),
+                backend,
+                released.getOrDefault(id, Term.NONE));
         targets.put(id, target);
         return target;
     }

@@ -1,20 +1,20 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Set;
-import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.Set;
 
 /** The gNMI service of an adapter that runs inside the server. It keeps the contract of {@link AdapterServer}. */
 public final class EmbeddedAdapter implements AutoCloseable {
     /** The server bounds its targets and transactions itself. */
     private static final int UNBOUNDED = Integer.MAX_VALUE;
-/** The server has decided on imported violations and waived rules. */
-private static final Tolerance AS_STORED = new Tolerance(Set.of(), Tolerance.CONSTRAINTS);
+    /** The server has decided on imported violations and waived rules. */
+    private static final Tolerance AS_STORED = new Tolerance(Set.of(), Tolerance.CONSTRAINTS);
 
     private final Backend backend;
     private final AdapterService service;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
@@ -13,6 +12,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Tolerance;
 import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -40,21 +40,26 @@ final class TargetTree {
     private final TargetId target;
     private final ServedModel served;
     private final DataTree tree;
-private final Tolerance tolerance;
+    private final Tolerance tolerance;
     private ConstraintIndexes indexes = ConstraintIndexes.UNKNOWN;
 
-    TargetTree(TargetId target, ServedModel served) { this(target, served, Tolerance.NONE); }
+    TargetTree(TargetId target, ServedModel served) {
+        this(target, served, Tolerance.NONE);
+    }
 
-TargetTree(TargetId target, ServedModel served, Tolerance tolerance) { this.tolerance = tolerance;
+    TargetTree(TargetId target, ServedModel served, Tolerance tolerance) {
+        this.tolerance = tolerance;
         this.target = target;
         this.served = served;
         this.tree = served.model().newTree();
     }
 
     /** Another tree of the same target, without content. */
-TargetTree empty() { return new TargetTree(target, served, tolerance); }
+    TargetTree empty() {
+        return new TargetTree(target, served, tolerance);
+    }
 
-/** A validated configuration that is not committed yet. */
+    /** A validated configuration that is not committed yet. */
     final class Candidate {
         private final DataTreeCandidateTip tip;
         private final ConstraintIndexes after;

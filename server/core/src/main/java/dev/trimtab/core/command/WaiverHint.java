@@ -5,7 +5,7 @@ import dev.trimtab.model.Violation;
 
 /** The end of a refusal's message, with the command that waives the rule. */
 public final class WaiverHint {
-    private static final String START = "; if the rule is wrong, an administrator can waive it: ";
+    private static final String START = " - if the rule is wrong, an administrator can waive it: ";
 
     private WaiverHint() {}
 

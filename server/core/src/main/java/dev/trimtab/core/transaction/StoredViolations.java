@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -36,7 +37,10 @@ public final class StoredViolations {
                 .brokenRules(
                         present.root(),
                         models.waivers(present.model().id()).keySet(),
-                        at -> mayKnow(reader, at) && within.contains(reader.masked(at)));
+                        at -> mayKnow(reader, at)
+                                && (within.isRoot()
+                                        || TargetChange.atAndAbove(reader.masked(at))
+                                                .anyMatch(within::equals)));
         return new BrokenRules(masked(found, reader), found.counts());
     }
 
