@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public record BrokenRules(List<Entry> listed, Map<String, Integer> counts) {
     public static final BrokenRules NONE = new BrokenRules(List.of(), Map.of());
 
-    /** @param rule the name that a waiver takes; only the kind of a rule that cannot be waived */
+    /** A violation with the name that a waiver takes, or with only the kind of a rule that cannot be waived. */
     public record Entry(String rule, Violation violation) {}
 
     public BrokenRules {
