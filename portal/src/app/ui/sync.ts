@@ -9,11 +9,12 @@ export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   drifted: { tone: 'waiting', text: 'changed at the backend' },
   pending: { tone: 'waiting', text: 'being applied' },
   'not-verified': { tone: 'waiting', text: 'not verified' },
-  held: { tone: 'bad', text: 'held after a restore' },
+  held: { tone: 'bad', text: 'held' },
   refused: { tone: 'bad', text: 'refused' },
   unreachable: { tone: 'waiting', text: 'waiting for a connection' },
 };
 
+const OBSERVED = { tone: 'neutral' as Tone, text: 'observed only' };
 const PARTLY = { tone: 'waiting' as Tone, text: 'partly in effect' };
 
 /** Also for the two further words of the overview. */
@@ -40,6 +41,7 @@ export class Sync {
   readonly state = input.required<State | undefined>();
   protected readonly word = computed(() => {
     const state = this.state();
+    if (state?.sync === 'in-sync' && state['observe-only']) return OBSERVED;
     return state && (state.sync === 'in-sync' && state['partly-in-effect'] ? PARTLY : SYNC_WORDS[state.sync ?? 'none']);
   });
 }

@@ -15,7 +15,7 @@ import { RowsTable } from '../../ui/rows-table';
   imports: [ProblemNote, RowsTable],
   templateUrl: './ask.html',
   styles:
-    '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
+    '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label:not(.switch) { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
 })
 export class AskPage {
   private readonly router = inject(Router);
@@ -25,6 +25,7 @@ export class AskPage {
   readonly path = input<string>();
   readonly filter = input<string>();
   readonly fields = input<string>();
+  readonly devices = input<string>();
 
   protected readonly rows = url('/api/v1/rows');
   protected readonly attempt = new Attempt();
@@ -33,6 +34,7 @@ export class AskPage {
     path: this.path(),
     filter: this.filter() || undefined,
     fields: this.fields() || undefined,
+    devices: this.devices() === 'true' || undefined,
   }));
 
   protected ask(event: Event): void {

@@ -108,8 +108,9 @@ export class BackendPage {
       })
       .sort((a, b) => a.name.localeCompare(b.name)),
   );
+  protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
-  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : (this.connection().drift ?? 'correct')]);
+  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : (this.connection().drift ?? 'correct')]);
   protected readonly pace = computed(() => {
     const seconds = this.connection()['drift-interval'] ?? 300;
     return seconds % 60 ? `every ${seconds} seconds` : seconds === 60 ? 'every minute' : `every ${seconds / 60} minutes`;
@@ -121,6 +122,13 @@ export class BackendPage {
       renewal(this.present, this.drift),
     );
     refresh(() => this.drift.reload(), DRIFT_PACE);
+  }
+
+  protected manage(): Promise<boolean> {
+    return this.attempt.run(async () => {
+      await this.basket.add([{ operation: 'delete', target: SYSTEM, path: `${this.entry().path}/connection/observe-only` }]);
+      await this.router.navigate(['/changes']);
+    });
   }
 
   protected look(): Promise<boolean> {

@@ -37,7 +37,7 @@ export class NetconfDevice {
   private readonly targets = inject(Targets);
   /** What this form has added. Another try goes on from there, and replaces nothing of others. */
   private readonly added = new Set<string>();
-  private readonly value = signal({ address: '', port: '830', credentials: '', username: '', password: '', modules: '' });
+  private readonly value = signal({ address: '', port: '830', credentials: '', username: '', password: '', modules: '', observed: false });
   private readonly place = computed(() => `${this.value().address} ${this.value().port}`);
   protected readonly device = form(this.value);
   protected readonly attempt = new Attempt();
@@ -61,9 +61,9 @@ export class NetconfDevice {
 
   protected async import(): Promise<void> {
     const name = this.name();
-    const { address, port, credentials: stored, username, password, modules } = this.value();
+    const { address, port, credentials: stored, username, password, modules, observed } = this.value();
     const files = { username, password, known_hosts: this.key()?.['known-hosts'] };
-    const connection = { protocol: 'netconf', address, port: Number(port), credentials: stored || name, drift: 'report' };
+    const connection = { protocol: 'netconf', address, port: Number(port), credentials: stored || name, drift: 'report', ...(observed ? { 'observe-only': true } : {}) };
     const [model, version] = this.model() ? this.model().split(' ') : [name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), VERSION];
     await this.attempt.run(async () => {
       this.step.set('Fetching its models…');

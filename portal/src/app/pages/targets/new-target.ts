@@ -33,6 +33,7 @@ interface Answers {
   tls: boolean;
   credentials: string;
   exclusive: boolean;
+  observed: boolean;
 }
 
 /** A new target: its name, its model, and how to reach its backend. Everything else is set on its own pages. */
@@ -66,7 +67,7 @@ export class NewTarget {
   protected readonly adapters = resource({ loader: ({ abortSignal }) => this.targets.adapters(abortSignal) });
   /** The target that this one is a copy of. */
   readonly from = input('');
-  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', exclusive: false });
+  private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', exclusive: false, observed: false });
   /** Stands in the place of an adapter, and is no name that one can have. */
   protected readonly netconf = '(netconf)';
   protected readonly isNetconf = computed(() => this.value().adapter === this.netconf);
@@ -125,10 +126,10 @@ export class NewTarget {
   }
 }
 
-function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, exclusive }: Answers): Operation {
+function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, exclusive, observed }: Answers): Operation {
   const [kind, version] = model.split(' ');
   const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
-  const connection = { address, port: Number(port), tls, exclusive, drift: 'report', ...(tls && credentials ? { credentials } : {}) };
+  const connection = { address, port: Number(port), tls, exclusive, drift: 'report', ...(observed ? { 'observe-only': true } : {}), ...(tls && credentials ? { credentials } : {}) };
   const host = hosts.split(/[\s,]+/).filter(Boolean);
   const backend = adapter ? { connection: { adapter, drift: 'report' }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
   return { operation: 'create', target: SYSTEM, path, value: { model: kind, version, ...(description ? { description } : {}), ...backend } };

@@ -40,7 +40,7 @@ export class TargetsFromFile {
     const named = ['credentials', 'protocol', 'port', 'profile'].filter(text).map(name => `${name}=${text(name)}`);
     const model = text('model') || (text('version') && `version=${text('version')}`);
     const drift = /(^|,)\s*drift=/.test(text('defaults')) ? '' : 'drift=report';
-    const defaults = [model, ...named, drift, text('defaults')].filter(Boolean).join(',');
+    const defaults = [model, ...named, drift, data.has('observe-only') && 'observe-only=true', text('defaults')].filter(Boolean).join(',');
     const flags = Object.fromEntries(FLAGS.map(name => [name, data.has(name)]));
     this.order.set(
       file.name ? { file, query: { defaults, columns: text('columns'), sheet: text('sheet') || undefined, ...flags } } : undefined,

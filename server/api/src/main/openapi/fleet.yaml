@@ -12,6 +12,7 @@ paths:
         - {name: path, in: query, required: true, description: 'A list, such as /interfaces/interface; or a container, or /.', schema: {type: string, maxLength: 1024}}
         - {name: filter, in: query, description: 'As for a list, such as `config/mtu != 9000`.', schema: {type: string, maxLength: 2000}}
         - {name: fields, in: query, description: 'Up to 50 leaves, with commas between them. Those of the filter when left out.', schema: {type: string}}
+        - {name: devices, in: query, description: 'Reads the configuration from the devices now, and stores nothing.', schema: {type: boolean}}
         - {$ref: '#/components/parameters/rows-limit'}
         - {$ref: '#/components/parameters/rows-cursor'}
         - {$ref: '#/components/parameters/rows-format'}
@@ -144,7 +145,7 @@ components:
         targets: {type: integer, description: 'On the first page: how many targets were asked.'}
         unchecked:
           type: array
-          description: 'On the first page: the targets for which the answer is missing or incomplete.'
+          description: 'On the first page: the targets for which the answer is missing or incomplete. With `devices`, later pages have their own.'
           items:
             title: UncheckedTargets
             type: object

@@ -725,6 +725,9 @@ components:
         last-contact: {type: string, format: date-time}
         term: {type: string}
         master-arbitration: {type: boolean, description: 'Whether the backend checks the term of each change, so that it refuses a former leader.'}
+        observe-only: {type: boolean, description: True if the device is only observed.}
+        subscription-error: {type: string, description: Why a connected backend reports no state.}
+        unsaved: {type: string, description: Why a restart of the device would lose changes.}
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.

@@ -121,6 +121,7 @@ paths:
                         targets: {type: integer}
                         violations: {type: integer}
                         unchecked: {type: integer, description: The targets for which the answer is missing or incomplete.}
+                        devices: {type: boolean, description: 'Whether it checks what the devices have, in place of the stored configuration.'}
   /api/v1/compliance-rules/{name}/violations:
     get:
       operationId: listViolations
@@ -129,6 +130,7 @@ paths:
       summary: List the violations of a compliance rule
       parameters:
         - {name: name, in: path, required: true, description: The rule., schema: {type: string}}
+        - {name: devices, in: query, description: 'Reads the configuration from the devices now, and stores nothing.', schema: {type: boolean}}
         - {$ref: '#/components/parameters/rows-limit'}
         - {$ref: '#/components/parameters/rows-cursor'}
         - {$ref: '#/components/parameters/rows-format'}

@@ -10,9 +10,12 @@ import dev.trimtab.contract.csv.RowsCsv;
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
 import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -51,6 +54,11 @@ public final class RowsOutput {
         this.terminal = terminal;
     }
 
+    /** The same question for the devices themselves, if that is wanted. */
+    public static Call<?, RowsDto> asking(Call<?, RowsDto> question, boolean devices) {
+        return devices ? question.query("devices", true).longerBy(Duration.ofMinutes(3)) : question;
+    }
+
     /** Returns the exit code, which says whether every target was checked. */
     public int print(ApiClient api, Call<?, RowsDto> question, boolean hasSince) {
         boolean readsAll = limit == null && form != Form.table;
@@ -58,12 +66,20 @@ public final class RowsOutput {
                 question.query("limit", readsAll ? PAGE : Objects.requireNonNullElse(limit, TABLE_ROWS));
         RowsDto first = call.filter("cursor", after).send(api);
         List<RowDto> rows = new ArrayList<>(first.rows());
+        Set<UncheckedTargetsDto> unchecked = new LinkedHashSet<>(first.uncheckedOrEmpty());
         RowsDto page = first;
         while (readsAll && page.next() != null) {
             page = call.query("cursor", page.next()).send(api);
             rows.addAll(page.rows());
+            unchecked.addAll(page.uncheckedOrEmpty());
         }
-        var all = new RowsDto(first.columns(), rows, first.count(), first.targets(), first.unchecked(), page.next());
+        var all = new RowsDto(
+                first.columns(),
+                rows,
+                first.count(),
+                first.targets(),
+                unchecked.isEmpty() ? first.unchecked() : List.copyOf(unchecked),
+                page.next());
         if (form == Form.csv) {
             var csv = new RowsCsv(all.columns(), hasSince);
             terminal.out().print(csv.header() + csv.lines(all));

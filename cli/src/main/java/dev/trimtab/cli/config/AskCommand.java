@@ -31,6 +31,8 @@ public final class AskCommand {
         var fields = ask.option(
                 "--fields LEAVES",
                 "the columns, such as config/mtu,state/oper-status; default: the leaves in the filter");
+        var devices =
+                ask.flag("--devices", "reads the devices themselves, and so also finds what Trimtab does not manage");
         var rule = ask.optionOf("--save RULE", "also saves the query as a new compliance rule", String.class);
         var approval = ask.options(new ApprovalOption());
         var output = ask.options(new RowsOutput(ask.terminal()));
@@ -50,7 +52,10 @@ public final class AskCommand {
                     .query("path", path.get())
                     .filter("filter", filter.get())
                     .filter("fields", fields.get());
-            int exitCode = output.print(api, call, false);
+            if (devices.get()) {
+                question.put("devices", true);
+            }
+            int exitCode = output.print(api, RowsOutput.asking(call, devices.get()), false);
             if (rule.get().isPresent()) {
                 approval.addTo(Call.at(TargetsApi.ADD_DATA, "system", new ConfigPath("/system/alarms/compliance-rule")))
                         .rawBody(question.put("name", rule.get().get()))

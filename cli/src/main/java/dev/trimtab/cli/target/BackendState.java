@@ -29,6 +29,9 @@ final class BackendState {
         fact(facts, "applied", state.appliedRevision());
         fact(facts, "reported", target.reported());
         fact(facts, "reason", state.lastError());
+        fact(facts, "mode", state.observeOnlyOr(false) ? "observed only: nothing is written to the device" : "");
+        fact(facts, "no state", state.subscriptionError());
+        fact(facts, "not saved", state.unsaved());
         state.setAsideOrEmpty().forEach(one -> fact(facts, "set aside", one));
         if (state.partlyInEffectOr(false) && state.setAsideOrEmpty().isEmpty()) {
             fact(facts, "not in effect", "see 'accounting " + target.name() + "'");

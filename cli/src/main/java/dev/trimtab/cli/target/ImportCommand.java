@@ -76,6 +76,9 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
     private boolean netconf;
 
+    @Option(names = "--observe-only", description = "never writes to the new target, and imports it periodically")
+    private boolean observes;
+
     @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
@@ -105,6 +108,10 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (observes && address.isEmpty()) {
+            throw new WrongInputException(
+                    "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
+        }
         if (netconf && address.isEmpty()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
@@ -206,6 +213,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
         if (port != 0) {
             connection.put("port", port);
+        }
+        if (observes) {
+            connection.put("observe-only", true);
         }
         if (plain) {
             connection.put("tls", false);

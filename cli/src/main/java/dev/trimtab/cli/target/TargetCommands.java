@@ -57,6 +57,7 @@ public final class TargetCommands {
                 },
                 answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));
         TargetsAddCommand.addTo(targets);
+        ObserveCommands.addTo(targets);
     }
 
     private static List<String> table(TargetListDto list) {
@@ -69,7 +70,7 @@ public final class TargetCommands {
                     target.model(),
                     target.version(),
                     state.connection(),
-                    sync,
+                    state.observeOnlyOr(false) ? sync + ", observed" : sync,
                     target.revision(),
                     state.appliedRevision());
         }

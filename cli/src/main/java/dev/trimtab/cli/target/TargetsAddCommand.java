@@ -47,12 +47,16 @@ final class TargetsAddCommand {
         var mapsNames = add.flag(
                 "--map-names", "converts names to valid target names: lower case, with hyphens for other characters");
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
+        var observes = add.flag("--observe-only", "never writes to the new targets, and imports them periodically");
         var updates = add.flag("--update", "updates existing targets with the values in the file");
         var options = add.options(new ChangeOptions());
         var output = add.options(new ChangeOutput(add.terminal(), answer -> lines(TargetImportDto.of(answer))));
         add.runs(api -> {
             List<String> defaults = new ArrayList<>(others.get());
             named.forEach((field, value) -> value.get().ifPresent(text -> defaults.add(field + "=" + text)));
+            if (observes.get()) {
+                defaults.add("observe-only=true");
+            }
             if (add.terminal().isInteractive() && defaults.stream().noneMatch(pair -> pair.matches("(.*,)?drift=.*"))) {
                 defaults.add("drift=report");
             }

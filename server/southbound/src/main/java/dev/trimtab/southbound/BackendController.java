@@ -4,12 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervised;
@@ -28,10 +31,12 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.EffectQuery;
@@ -41,6 +46,7 @@ import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
@@ -85,7 +91,8 @@ final class BackendController implements Controller {
     private volatile @Nullable Session session;
 
     /** What exists while the controller runs. */
-    private record Session(Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch) {}
+    private record Session(
+            Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch, DeviceReadings readings) {}
 
     /** The services that the controllers of all backends share. */
     record Shared(
@@ -110,6 +117,9 @@ final class BackendController implements Controller {
             Supervisor supervisor,
             InstantSource clock,
             Pacer resyncs,
+            Pacer reads,
+            DeviceReadings.Kept readings,
+            Function<Command, CommitResult> commit,
             ApplyObserver observer,
             Function<TargetSnapshot, Claims> claims) {}
 
@@ -208,6 +218,9 @@ final class BackendController implements Controller {
 
     /** Blocks. */
     List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+        if (connection.isObserved()) {
+            return List.of();
+        }
         try {
             return hold.isOn()
                     ? List.of(BackendPreview.unknown(id, "the backend is held, and gets this when its hold ends"))
@@ -219,6 +232,27 @@ final class BackendController implements Controller {
 
     DeviceConfiguration discover(TargetSnapshot present) {
         return ask(() -> running().drivers().get().discover(present));
+    }
+
+    /** Why the stored configuration may not be all that the device has at some schema nodes. Does not block. */
+    Optional<String> gap(List<Path> nodes) {
+        if (watch().filter(watch -> watch.covers(nodes)).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                connection.isObserved()
+                        ? "the answer covers only the last import, and the device may have more; ask the devices"
+                        : "the answer covers only what Trimtab manages, and the device may have more; ask the devices");
+    }
+
+    AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
+        Session running = session;
+        if (running == null || running.backend().session() == 0) {
+            return AnswerSource.Data.unknown("the device is not connected");
+        }
+        return from == AnswerSource.From.DEVICE
+                ? running.readings().now(stored, nodes)
+                : running.readings().last(stored, nodes);
     }
 
     /** A device needs no notice. */
@@ -373,6 +407,9 @@ final class BackendController implements Controller {
                 shared.environment());
         var setAside = new SetAside(context, shared.store());
         report.term(term);
+        if (connection.isObserved()) {
+            report.observeOnly();
+        }
         turn.await(context.hasChangesWaiting() || connection.adapter() != null);
         if (backlog.isClosed()) {
             turn.end();
@@ -386,8 +423,10 @@ final class BackendController implements Controller {
 
     private void reconcile(Drivers.Parts parts, SetAside setAside, Context supervision) {
         var drivers = new Drivers(parts, setAside, shared.releases(), hold);
-        var drift = new DriftWatch(parts, drivers, shared.adoption(), hold, shared.corrections());
-        session = new Session(parts.backend(), parts.context().sent(), drivers, drift);
+        var imports = new PeriodicImport(parts, drivers, shared.reads().turn(), shared.commit());
+        var drift = new DriftWatch(parts, drivers, shared.adoption(), imports, hold, shared.corrections());
+        var readings = new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings());
+        session = new Session(parts.backend(), parts.context().sent(), drivers, drift, readings);
         Supervised driftCheck = shared.supervisor().start(drift);
         try (drivers) {
             new Reconciler(parts, drivers, drift, hold, turn, () -> confirmed(supervision)).run();
@@ -428,7 +467,8 @@ final class BackendController implements Controller {
                 observation.ifPresent(looks -> looks.look(connected));
             }
         };
-        Backend opened = shared.connector().connect(id.target(), connection, onSession);
+        Backend device = shared.connector().connect(id.target(), connection, onSession);
+        Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
         backend.set(opened);
         onSession.run(); // the first session may have come before there was anybody to look
         return opened;

@@ -31,6 +31,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
@@ -310,6 +311,9 @@ public final class BackendService {
     public List<Path> correct(Principal principal, TargetId target, boolean freesValues, Access access) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
         requireBackend(target);
+        if (backends.isObserved(target)) {
+            throw ReadOnlyBackend.refusal(target);
+        }
         boolean asks = access == Access.WITHHOLD || (access == Access.UNDECIDED && backends.isHeldAfterRestore(target));
         List<Path> withheld = asks ? withhold(principal, visible, access) : List.of();
         backends.correct(principal, target, freesValues);

@@ -4,7 +4,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -20,7 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The targets' backends, without access control. {@link BackendService} adds rights and transactions. */
-public interface Backends {
+public interface Backends extends AnswerSource {
+    @Override
+    default AnswerSource.Data data(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
+        return AnswerSource.Data.of(stored, "");
+    }
+
+    /** Whether its device is only read. */
+    default boolean isObserved(TargetId target) {
+        return false;
+    }
+
     /** Whether the target has a backend, which is kept as the configuration says. */
     boolean drives(TargetId target);
 

@@ -13,11 +13,13 @@ import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.RevisionMarks;
@@ -39,6 +41,7 @@ import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
@@ -75,6 +78,11 @@ public final class Southbound implements Backends, AutoCloseable {
     private static final int RESYNCS_MAX = 64;
 
     private static final Duration RESYNC_PATIENCE = Duration.ofSeconds(1);
+
+    /** The same for the devices that are read for questions and periodic imports. */
+    private static final int READS_MAX = 16;
+
+    private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
 
     /** The author of the transactions that adopt drift. */
     private static final Principal BACKENDS = Principal.ofServer("backends", Source.SERVER);
@@ -168,6 +176,13 @@ public final class Southbound implements Backends, AutoCloseable {
             Audit audit,
             BiPredicate<TargetId, Path> environment) {
         transactions.extend(CommitPorts.of(new BackendEffects(targets, controllers::of)));
+        var marks = new RevisionMarks(store, targets);
+        transactions.extend(new CommitPorts(
+                List.of(new ObserveOnlyCheck(marks, releases)),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of()));
         transactions.avoid(holds);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
@@ -195,7 +210,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 new Corrections(audit, BACKENDS),
                 results,
                 releases,
-                new RevisionMarks(store, targets),
+                marks,
                 unrestored,
                 holds,
                 Telemetry.of(initialSync, reportedLeavesMax),
@@ -204,6 +219,9 @@ public final class Southbound implements Backends, AutoCloseable {
                 supervisor,
                 clock,
                 new Pacer(RESYNCS_MAX, RESYNC_PATIENCE),
+                new Pacer(READS_MAX, READ_PATIENCE),
+                new DeviceReadings.Kept(),
+                transactions::commit,
                 observer,
                 new ClaimIndex(transactions)::of));
     }
@@ -352,6 +370,36 @@ public final class Southbound implements Backends, AutoCloseable {
     @Override
     public boolean isRefusing(TargetId target) {
         return controllers.of(target).stream().anyMatch(BackendController::hasRefused);
+    }
+
+    @Override
+    public boolean isObserved(TargetId target) {
+        return targets.settings(target).filter(TargetSettings::isObserved).isPresent();
+    }
+
+    @Override
+    public AnswerSource.Data data(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
+        List<BackendController> all = controllers.of(stored.target());
+        if (all.isEmpty() && drives(stored.target())) {
+            return AnswerSource.Data.of(stored, "its backend is not connected yet");
+        }
+        List<BackendController> devices = all.stream()
+                .filter(one -> one.connection().adapter() == null && !one.mayBeAdapter())
+                .toList();
+        if (from == AnswerSource.From.STORE) {
+            return AnswerSource.Data.of(
+                    stored,
+                    devices.stream()
+                            .flatMap(one -> one.gap(nodes).stream())
+                            .findFirst()
+                            .orElse(""));
+        }
+        return devices.size() == 1
+                ? devices.getFirst().read(stored, nodes, from)
+                : AnswerSource.Data.of(
+                        stored,
+                        (devices.isEmpty() ? "it has no device" : "it has several devices")
+                                + ", so the answer is from the stored configuration");
     }
 
     @Override

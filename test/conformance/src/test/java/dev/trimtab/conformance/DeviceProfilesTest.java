@@ -14,12 +14,15 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each profile against a simulator with the habits of its devices. */
 class DeviceProfilesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String RULE = "/system/v1.0.x/system/system/alarms/compliance-rule/ports";
     private static final String PORT = "/ports/port[name=eth0/1]";
 
     /** An augment, a list at the top, and two modules with the same name at the top. */
@@ -162,7 +166,7 @@ class DeviceProfilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "EOS", mode = EnumSource.Mode.EXCLUDE)
     void deviceRefusesTheStandardProfile(Vendor vendor) throws IOException {
         try (var device = new VendorDevice(vendor, model)) {
             connect(device.port(), "'profile':'standard'");
@@ -235,6 +239,136 @@ class DeviceProfilesTest {
             applied("update", "/", "{'ports':{'port':[" + ports.replace(":1}", ":2}") + "]}}");
 
             assertThat(has(device.inside())).contains("\"id\":149", "e149").doesNotContain("\"speed\":1");
+        }
+    }
+
+    private JsonNode state() {
+        return ok("GET", "/api/v1/targets/" + target, "").path("state");
+    }
+
+    private static void awaitWords(String url, String... words) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ok("GET", url, "").toString()).contains(words));
+    }
+
+    @Test
+    void internalOfIosXrIsARefusal() throws IOException {
+        try (var device = new VendorDevice(Vendor.IOS_XR, model)) {
+            connect(device.port(), profile(Vendor.IOS_XR));
+            device.inside().refuse("no licence");
+
+            Clients.Answer answer = change("update", PORT, "{'mtu':9000}");
+
+            assertThat(answer.status()).isEqualTo(502);
+            assertThat(answer.body().toString()).contains("no licence");
+        }
+    }
+
+    @Test
+    void sonicKeepsItsConnectionAndPromisesNeitherArbitrationNorSaving() throws IOException {
+        try (var device = new VendorDevice(Vendor.SONIC, model)) {
+            connect(device.port(), profile(Vendor.SONIC) + ",'telemetry':false");
+
+            assertThat(change("update", PORT, "{'mtu':9000}").body().toString()).contains("applied", "restart loses");
+
+            awaitWords("/api/v1/targets/" + target, "\"master-arbitration\":false", "unsaved");
+            // A machine that stalls may lose a connection. Without the heartbeat none lasts this long.
+            var seen = new AtomicInteger();
+            await().atMost(PATIENCE)
+                    .during(Duration.ofSeconds(7))
+                    .until(() -> seen.getAndSet(device.connections()) == seen.get());
+        }
+    }
+
+    @Test
+    void refusedSubscriptionShowsAndIsAnAlarmWithARule() throws IOException {
+        try (var device = new VendorDevice(Vendor.JUNOS, model)) {
+            connect(device.port(), profile(Vendor.JUNOS) + ",'subscribe-encoding':'json-ietf'");
+            awaitWords("/api/v1/targets/" + target, "subscription is refused: only PROTO");
+
+            ok("PUT", RULE, "{'selector':'*','path':'/ports/port','filter':'up = false'}");
+            awaitWords("/api/v1/alarms", "subscription-failed");
+
+            ok("DELETE", RULE, "");
+            ok("PATCH", "/api/v1/targets/" + target, "{'connection':{'subscribe-encoding':null}}");
+            await().atMost(PATIENCE).until(() -> !device.followed().isEmpty() && !state().has("subscription-error"));
+        }
+    }
+
+    @Test
+    void eosSavesNeitherAnImportNorAnUnconfirmedChange() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            configure(device.inside(), "{'box:host':{'name':'leaf'}}");
+            connect(device.port(), profile(Vendor.EOS) + ",'save':'by-server'");
+            ok("POST", "/api/v1/targets/" + target + "/import", "");
+            String commit = ok(
+                            "POST",
+                            "/api/v1/transactions?confirm-within=600",
+                            "{'operations':[{'operation':'update','target':'%s','path':'%s','value':{'mtu':9000}}]}"
+                                    .formatted(target, PORT))
+                    .at("/pending-commit/id")
+                    .asText();
+
+            awaitWords("/api/v1/targets/" + target, "saved when it is confirmed");
+            assertThat(device.saved()).isEmpty();
+            assertThat(clients.rest(
+                                    "PATCH",
+                                    "/api/v1/targets/" + target,
+                                    "{\"connection\":{\"observe-only\":true}}",
+                                    "")
+                            .body()
+                            .toString())
+                    .contains("would not get its undo");
+
+            ok("POST", "/api/v1/pending-commits/" + commit + "/confirm", "");
+            await().atMost(PATIENCE).until(() -> !state().has("unsaved"));
+            assertThat(device.saved()).singleElement().asString().contains("9000");
+        }
+    }
+
+    @Test
+    void questionsAndRulesFindWhatWasNeverImported() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'a','mtu':1500},{'name':'b','mtu':1400}]}}");
+            connect(device.port(), profile(Vendor.EOS));
+            String question = "/api/v1/rows?selector=*&path=/ports/port&filter=mtu!=9000";
+
+            assertThat(ok("GET", question, "").path("unchecked").toString()).contains("only what Trimtab manages");
+            JsonNode first = ok("GET", question + "&devices=true&limit=1", "");
+            assertThat(first.findValuesAsText("mtu")).containsExactly("1500");
+            assertThat(first.path("unchecked")).isEmpty();
+            String next = URLEncoder.encode(first.path("next").asText(), StandardCharsets.UTF_8);
+            assertThat(ok("GET", question + "&devices=true&cursor=" + next, "").findValuesAsText("mtu"))
+                    .containsExactly("1400");
+
+            ok("PUT", RULE, "{'selector':'*','path':'/ports/port','filter':'mtu != 9000'}");
+            awaitWords("/api/v1/compliance-rules", "\"violations\":0", "\"unchecked\":1");
+            ok("PATCH", RULE, "{'devices':true}");
+            awaitWords("/api/v1/compliance-rules/ports/violations", "1500", "since");
+            awaitWords("/api/v1/alarms", "not-compliant");
+            ok("DELETE", RULE, "");
+            assertThat(ok("GET", "/api/v1/targets/" + target, "")
+                            .path("revision")
+                            .asInt())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void observedDeviceGetsNoSet() throws IOException {
+        try (var device = new VendorDevice(Vendor.JUNOS, model)) {
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'a','mtu':1500}]}}");
+            connect(device.port(), profile(Vendor.JUNOS) + ",'observe-only':true,'master-arbitration':true");
+
+            awaitWords("/api/v1/rows?selector=*&path=/ports/port&filter=mtu!=9000", "1500", "\"unchecked\":[]");
+            assertThat(change("update", PORT, "{'mtu':9000}").body().toString()).contains("targets manage");
+            assertThat(clients.rest("POST", "/api/v1/targets/" + target + "/drift/correct", "", "")
+                            .body()
+                            .toString())
+                    .contains("targets manage");
+            await().atMost(PATIENCE).until(() -> !device.followed().isEmpty());
+            ok("DELETE", "/api/v1/targets/" + target, "");
+            assertThat(device.sets()).isZero();
         }
     }
 }

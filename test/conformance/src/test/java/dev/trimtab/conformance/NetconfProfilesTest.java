@@ -161,6 +161,22 @@ class NetconfProfilesTest {
     }
 
     @Test
+    void observedDeviceIsOnlyRead() throws Exception {
+        device = new SimulatedDevice(Vendor.STANDARD, Map.of("router", RouterTarget.yang()));
+        device.configure("<clock><zone>CET</zone></clock>");
+        int before = device.operations().size();
+        target = RouterTarget.add(clients, device.credentials(device.port()), device.port(), ",'observe-only':true");
+
+        target.awaitWords(target.url("/clock"), "CET");
+        assertThat(clients.rest("PUT", target.url("/clock?dry-run=true"), "{\"zone\":\"UTC\"}", "")
+                        .body()
+                        .toString())
+                .contains("only observed");
+        assertThat(drift().findValuesAsText("path")).isEmpty();
+        assertThat(device.operations().stream().skip(before)).isSubsetOf("get", "get-config", "close-session");
+    }
+
+    @Test
     void junosOutsideTheModulesNamespacesIsReadAndWritten() throws Exception {
         device = new SimulatedDevice(Vendor.JUNOS, Map.of("router", RouterTarget.yang()), Habit.NATIVE_NAMESPACE);
         device.configure("<configuration><version>23.2</version></configuration>");

@@ -211,7 +211,8 @@ final class CoreRoutes {
         routes.answer(TargetsApi.LIST_REFERENCES, find::references);
         routes.answer(TargetsApi.SEARCH, find::search);
         routes.handle(
-                FleetApi.ASK_TARGETS, new QuestionResource(services.kernel().reads())::get);
+                FleetApi.ASK_TARGETS,
+                new QuestionResource(services.kernel().reads(), services.base().backends())::get);
         ReadService reads = services.kernel().reads();
         routes.answer(FleetApi.GET_OVERVIEW, new OverviewResource(reads, new Hints(reads))::get);
         var picks = new PickResource(api.configurations(), services.picks());

@@ -89,7 +89,7 @@ public record Write(
     }
 
     /** The new settings of the targets whose entries it adds or changes. */
-    List<TargetSettings> changedSettings() {
+    public List<TargetSettings> changedSettings() {
         return catalog().stream()
                 .flatMap(catalog ->
                         touched(catalog).stream().flatMap(target -> catalog.find(target, systemAfter()).stream()))

@@ -72,6 +72,9 @@ public enum Source {
     RECOVERY_WITH_ALLOCATION(has(FROM_FILES, REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS, RESTORES_SERVER)),
     /** The plugin folder, and values that are adopted from a backend. */
     SERVER(has(PUBLIC_ERRORS)),
+
+    /** The periodic import of an observed device. It records what has happened, so there is nothing to approve. */
+    OBSERVATION(has(PUBLIC_ERRORS), APPROVAL),
     /** Writes rendered values again, when their override has ended. They were checked when they were rendered. */
     RENDERER(has(RESTORES_RENDERED), RIGHTS, OWNERSHIP, APPROVAL),
     /** Pauses automation or removes an account, and does nothing else. */

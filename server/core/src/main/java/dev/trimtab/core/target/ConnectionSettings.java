@@ -65,6 +65,10 @@ public record ConnectionSettings(
                 Telemetry.ALL);
     }
 
+    public boolean isObserved() {
+        return drift.policy() == Drift.Policy.OBSERVE;
+    }
+
     /** Where the backend is, as one text. With another location it may be another device. */
     public String location() {
         return new TreeSet<>(addresses) + " " + port + " " + Objects.requireNonNullElse(profile.targetName(), "");
@@ -151,7 +155,9 @@ public record ConnectionSettings(
             /** It is shown, and somebody decides. */
             REPORT,
             /** The backend's values become the configuration. */
-            ADOPT
+            ADOPT,
+            /** As {@link #ADOPT} for all that the device has, and nothing is ever written to it. */
+            OBSERVE
         }
     }
 

@@ -2,7 +2,9 @@ package dev.trimtab.core.target;
 
 import dev.trimtab.model.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param targetName in the prefix of every request; empty for none, and null for the name that the target has here
  * @param wrapsValues whether a value is an object with the name of its node, as in RESTCONF
  * @param messageBytesMax the largest Set that such devices take
+ * @param subscribeEncoding null for {@code encoding}
+ * @param checksTerm false if the device may accept master arbitration and ignore it
  */
 public record DeviceProfile(
         String origin,
@@ -21,12 +25,30 @@ public record DeviceProfile(
         @Nullable String targetName,
         GetType getType,
         boolean wrapsValues,
-        long messageBytesMax) {
+        long messageBytesMax,
+        @Nullable Encoding subscribeEncoding,
+        boolean checksTerm,
+        Save save,
+        Set<Habit> habits) {
 
     private static final long ANY_SIZE = Long.MAX_VALUE;
 
-    public static final DeviceProfile STANDARD =
-            new DeviceProfile("", ModuleNames.NONE, Encoding.JSON_IETF, null, GetType.CONFIG, false, ANY_SIZE);
+    public static final DeviceProfile STANDARD = plain(null, Set.of());
+
+    /** What no setting describes. */
+    public enum Habit {
+        /** It answers a Set that fails its commit with the status INTERNAL. */
+        REFUSES_WITH_INTERNAL,
+        /** It closes a connection after five seconds without a call. */
+        CLOSES_IDLE_CONNECTIONS
+    }
+
+    /** Who saves a change for the device's next start. */
+    public enum Save {
+        NEVER,
+        BY_DEVICE,
+        BY_SERVER
+    }
 
     /** The elements of a path that are qualified with their module. */
     public enum ModuleNames {
@@ -55,18 +77,51 @@ public record DeviceProfile(
     /** The profile with a name of the system model's leaf {@code profile}. */
     public static DeviceProfile named(String name) {
         return switch (name) {
-            case "ios-xe" ->
-                new DeviceProfile(
-                        "rfc7951", ModuleNames.RFC7951, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);
-            case "ios-xr" ->
-                new DeviceProfile("", ModuleNames.FIRST, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);
-            case "sr-linux" ->
-                new DeviceProfile(
-                        "openconfig", ModuleNames.NONE, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);
+            case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951"));
+            case "ios-xr" -> vendor(Map.of("module-names", "first"), Habit.REFUSES_WITH_INTERNAL);
+            case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
+            case "eos" -> vendor(Map.of("save", "never"));
+            case "junos" ->
+                vendor(Map.of("origin", "openconfig", "subscribe-encoding", "proto", "master-arbitration", "false"));
             case "sonic" ->
-                new DeviceProfile("", ModuleNames.RFC7951, Encoding.JSON_IETF, "OC-YANG", GetType.ALL, true, 4 << 20);
+                vendor(
+                        Map.of(
+                                "module-names",
+                                "rfc7951",
+                                "target-name",
+                                "OC-YANG",
+                                "get-type",
+                                "all",
+                                "wrap-values",
+                                "true",
+                                "message-bytes-max",
+                                "4194304",
+                                "master-arbitration",
+                                "false",
+                                "save",
+                                "never"),
+                        Habit.CLOSES_IDLE_CONNECTIONS);
             default -> STANDARD; // the others are for NETCONF
         };
+    }
+
+    private static DeviceProfile vendor(Map<String, String> settings, Habit... habits) {
+        return plain("", Set.of(habits)).with(name -> Optional.ofNullable(settings.get(name)));
+    }
+
+    private static DeviceProfile plain(@Nullable String targetName, Set<Habit> habits) {
+        return new DeviceProfile(
+                "",
+                ModuleNames.NONE,
+                Encoding.JSON_IETF,
+                targetName,
+                GetType.CONFIG,
+                false,
+                ANY_SIZE,
+                null,
+                true,
+                Save.BY_DEVICE,
+                habits);
     }
 
     /** Whether the device has no path for the root: it finds a node by the module of the first element, or by its value's name. */
@@ -94,7 +149,13 @@ public record DeviceProfile(
                         .map(text -> GetType.valueOf(constant(text)))
                         .orElse(getType),
                 setting.apply("wrap-values").map(Boolean::parseBoolean).orElse(wrapsValues),
-                setting.apply("message-bytes-max").map(Long::parseLong).orElse(messageBytesMax));
+                setting.apply("message-bytes-max").map(Long::parseLong).orElse(messageBytesMax),
+                setting.apply("subscribe-encoding")
+                        .map(text -> Encoding.valueOf(constant(text)))
+                        .orElse(subscribeEncoding),
+                setting.apply("master-arbitration").map(Boolean::parseBoolean).orElse(checksTerm),
+                setting.apply("save").map(text -> Save.valueOf(constant(text))).orElse(save),
+                habits);
     }
 
     private static String constant(String text) {

@@ -15,4 +15,9 @@ public record TargetSettings(TargetId target, ModelId model, Map<String, Connect
     public TargetSettings {
         backends = Collections.unmodifiableSortedMap(new TreeMap<>(backends));
     }
+
+    /** Whether its configuration only follows its device. */
+    public boolean isObserved() {
+        return backends.values().stream().anyMatch(ConnectionSettings::isObserved);
+    }
 }

@@ -1,11 +1,5 @@
 package dev.trimtab.queries.list;
 
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
@@ -18,15 +12,21 @@ import java.util.TreeMap;
  * One page of the answer to a {@link RowQuestion} over many targets, in the order of targets and paths.
  *
  * @param totals of all pages; only the first page has them, so that later ones need not ask every target
+ * @param gaps the targets whose rows may be incomplete, by the reason. A later page has them only if it reads devices again
  * @param next the cursor of the next page; empty on the last one
  */
-public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> totals, Optional<String> next) {
+public record AnswerPage(
+        List<String> columns,
+        List<Row> rows,
+        Optional<Totals> totals,
+        Map<String, List<TargetId>> gaps,
+        Optional<String> next) {
 
     /** One match. */
     public record Row(TargetId target, String path, Map<String, String> values) {}
 
-    /** {@code gaps} has the targets whose rows may be incomplete, by the reason. */
-    public record Totals(int targets, int rows, Map<String, List<TargetId>> gaps) {}
+    /** How many targets were asked, and how many rows they have. */
+    public record Totals(int targets, int rows) {}
 
     /**
      * Asks targets as a principal sees them.
@@ -35,13 +35,7 @@ public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> 
      * @param limit 0 to count only
      * @param cursor empty for the first page
      */
-    public static AnswerPage of(
-            ReadService reads,
-            Principal principal,
-            List<TargetId> targets,
-            RowQuestion question,
-            int limit,
-            String cursor) {
+    public static AnswerPage of(Inquiry inquiry, List<TargetId> targets, int limit, String cursor) {
         String[] after = (cursor.isEmpty() ? ":" : cursor).split(":", 2);
         if (after.length < 2) {
             throw RowQuestion.malformed("the cursor is not the 'next' of a page");
@@ -50,11 +44,14 @@ public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> 
         Map<String, List<TargetId>> gaps = new TreeMap<>();
         int count = 0;
         long bytes = 0;
-        for (TargetId target : targets) {
-            if (target.value().compareTo(after[0]) < 0 || (rows.size() > limit && !cursor.isEmpty())) {
-                continue;
-            }
-            RowQuestion.Result result = ask(reads, principal, target, question);
+        var results = inquiry.results(targets.stream()
+                        .filter(target ->
+                                target.value().compareTo(after[0]) >= 0 && (rows.size() <= limit || cursor.isEmpty())))
+                .iterator();
+        while (results.hasNext()) {
+            Map.Entry<TargetId, RowQuestion.Result> next = results.next();
+            TargetId target = next.getKey();
+            RowQuestion.Result result = next.getValue();
             count += result.rows().size();
             if (!result.gap().isEmpty()) {
                 gaps.computeIfAbsent(result.gap(), _ -> new ArrayList<>()).add(target);
@@ -70,9 +67,10 @@ public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> 
         }
         List<Row> page = rows.subList(0, Math.min(limit, rows.size()));
         return new AnswerPage(
-                question.columns(),
+                inquiry.question().columns(),
                 page,
-                Optional.of(new Totals(targets.size(), count, gaps)).filter(_ -> cursor.isEmpty()),
+                Optional.of(new Totals(targets.size(), count)).filter(_ -> cursor.isEmpty()),
+                cursor.isEmpty() || inquiry.readsDevices() ? gaps : Map.of(),
                 rows.size() > limit && limit > 0
                         ? Optional.of(
                                 page.getLast().target() + ":" + page.getLast().path())
@@ -86,19 +84,5 @@ public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> 
                 .limit(limit)
                 .map(row -> new Row(target, row.getKey(), row.getValue().values()))
                 .toList();
-    }
-
-    private static RowQuestion.Result ask(
-            ReadService reads, Principal principal, TargetId target, RowQuestion question) {
-        Optional<VisibleTarget> found;
-        try {
-            found = reads.find(principal, Action.READ, target);
-        } catch (FailureException e) {
-            if (e.failure() instanceof Failure.Unavailable) {
-                return RowQuestion.Result.unknown("the model is still being loaded");
-            }
-            throw e;
-        }
-        return found.map(question::ask).orElseGet(() -> RowQuestion.Result.unknown("the target was removed meanwhile"));
     }
 }

@@ -101,6 +101,22 @@ final class ModelQuestion {
         };
     }
 
+    boolean needsState() {
+        return needsState;
+    }
+
+    /** The schema paths of the configuration that the answer depends on. */
+    List<Path> configNodes() {
+        return Stream.concat(
+                        needsState || list.path().isRoot() ? Stream.empty() : Stream.of(list.schema()),
+                        Stream.concat(tested.values().stream(), columns.values().stream())
+                                .map(LeafPath::leaf)
+                                .filter(leaf -> leaf.config() && !(needsState && leaf.isKey())))
+                .map(SchemaNode::path)
+                .distinct()
+                .toList();
+    }
+
     List<String> columns() {
         return List.copyOf(columns.keySet());
     }

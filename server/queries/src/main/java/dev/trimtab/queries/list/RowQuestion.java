@@ -1,7 +1,9 @@
 package dev.trimtab.queries.list;
 
 import com.google.common.base.Splitter;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -113,5 +116,30 @@ public final class RowQuestion {
                 .map(Result::unknown)
                 .orElseGet(() ->
                         Objects.requireNonNull(byModel.get(target.model())).ask(target));
+    }
+
+    /** The same from other data, with the same rights. */
+    public Result ask(VisibleTarget target, AnswerSource.Data data) {
+        TargetSnapshot configuration = data.configuration();
+        if (configuration == null) {
+            return Result.unknown(data.gap());
+        }
+        Result result = ask(new VisibleTarget(target.view().with(configuration), target.visibility()));
+        return result.gap().isEmpty() ? new Result(result.rows(), data.gap()) : result;
+    }
+
+    /** How to get the data for one target. Any thread may call the result. */
+    public Supplier<AnswerSource.Data> data(TargetSnapshot stored, AnswerSource source, AnswerSource.From from) {
+        List<Path> nodes = in(stored.model()).map(ModelQuestion::configNodes).orElse(List.of());
+        return () -> nodes.isEmpty() ? AnswerSource.Data.of(stored, "") : source.data(stored, nodes, from);
+    }
+
+    /** Whether reported state decides which rows there are. */
+    public boolean needsState(LoadedModel model) {
+        return in(model).filter(ModelQuestion::needsState).isPresent();
+    }
+
+    private Optional<ModelQuestion> in(LoadedModel model) {
+        return misfit(model).isPresent() ? Optional.empty() : Optional.ofNullable(byModel.get(model));
     }
 }

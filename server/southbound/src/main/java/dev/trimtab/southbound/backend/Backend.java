@@ -40,6 +40,11 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /** Has the device save its running configuration for its next start. */
+    default void save(long term) throws BackendRefusedException, BackendUnavailableException {
+        throw new BackendRefusedException("the server knows no way to save there");
+    }
+
     /** Whether the protocol has confirmed commits that end with their session. A device may still lack a {@link #rollbackTimer}. */
     default boolean hasSessionRollback() {
         return false;
@@ -72,7 +77,7 @@ public interface Backend extends AutoCloseable {
         return new Encoding(0, false, false);
     }
 
-    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    /** Whether the backend checks the term of a change. False if its profile, or its answer in this session, says otherwise. */
     default boolean arbitrates() {
         return true;
     }

@@ -22,4 +22,12 @@ public interface ReportListener {
      * @param refused whether the backend does not report such things at all, so that nobody has to ask again
      */
     void ended(boolean refused);
+
+    /** As {@link #ended}, with the backend's reason. */
+    default void failed(boolean refused, String reason) {
+        ended(refused);
+    }
+
+    /** The backend has told all that it has, which may be nothing. */
+    default void synced() {}
 }

@@ -22,6 +22,7 @@ import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.Observed;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +68,7 @@ public final class DriftWatch implements Controller {
     private final Backend backend;
     private final Backlog backlog;
     private final Adoption adoption;
+    private final PeriodicImport imports;
     private final Hold hold;
     private final Corrections corrections;
 
@@ -74,6 +77,7 @@ public final class DriftWatch implements Controller {
     private final Duration interval;
     private final Drivers drivers;
     private volatile Checked last;
+    private volatile Coverage coverage = Coverage.NONE;
     private volatile List<Revocation> revoked = List.of();
 
     /** The drift that the policy has seen last. */
@@ -102,7 +106,14 @@ public final class DriftWatch implements Controller {
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    public DriftWatch(Drivers.Parts parts, Drivers drivers, Adoption adoption, Hold hold, Corrections corrections) {
+    public DriftWatch(
+            Drivers.Parts parts,
+            Drivers drivers,
+            Adoption adoption,
+            PeriodicImport imports,
+            Hold hold,
+            Corrections corrections) {
+        this.imports = imports;
         this.corrections = corrections;
         this.hold = hold;
         this.context = parts.context();
@@ -227,13 +238,16 @@ public final class DriftWatch implements Controller {
             int before = failures;
             try {
                 auditOwnCorrections();
-                pause = hold.isOn() ? compareWhole() : compare(appliesPolicy);
+                pause = hold.isOn()
+                        ? compareWhole()
+                        : policy == Policy.OBSERVE ? observe(appliesPolicy) : compare(appliesPolicy);
                 revoked = findRevoked();
                 nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
                 failed = false;
                 supervision.succeeded();
             } catch (RuntimeException | Error e) {
                 failed = true;
+                coverage = Coverage.NONE;
                 last = unknown(FAILED);
                 failures = before + 1;
                 context.report().unverified(Cause.OTHER, FAILED);
@@ -306,6 +320,7 @@ public final class DriftWatch implements Controller {
         }
         return switch (observed) {
             case Observed.Compared compared -> {
+                coverage = Coverage.of(given, compared, context.connection().exclusive());
                 Drift drift = show(compared, doubts, _ -> true);
                 boolean mayRepairItself = policy == Policy.CORRECT
                         && !drift.unfit().isEmpty()
@@ -313,12 +328,64 @@ public final class DriftWatch implements Controller {
                 yield appliesPolicy ? settle(compared, drift) : mayRepairItself ? RECHECK : interval;
             }
             case Observed.Unknown(Cause cause, String reason) -> {
+                coverage = Coverage.NONE;
                 context.report().unverified(cause, reason);
                 boolean isResent =
                         cause == Cause.NOT_UNDERSTOOD && appliesPolicy && policy == Policy.CORRECT && resend(false);
                 yield skip(reason, isResent ? SOON : pauseAfter(cause));
             }
         };
+    }
+
+    /** As {@link #compare}, for a device that is only observed. */
+    private Duration observe(boolean commits) throws InterruptedException {
+        if (backend.session() == 0) {
+            return skip("there is no connection", interval);
+        }
+        long doubts = context.report().doubts();
+        try {
+            PeriodicImport.Result found = imports.run(commits);
+            coverage = Coverage.of(
+                    context.targets().require(target).model(),
+                    Stream.of(Path.ROOT),
+                    Stream.concat(
+                            found.leftOut().stream(), found.edits().stream().map(Edit::path)));
+            show(found.compared(), doubts, _ -> true);
+            context.report().observed(found.problem());
+            return interval;
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            Cause cause = e instanceof BackendRefusedException ? Cause.OTHER : Cause.NO_ANSWER;
+            String reason = "the device could not be read, so its last import is kept: " + e.getMessage();
+            coverage = Coverage.NONE;
+            context.report().unverified(cause, reason);
+            context.report().observed("");
+            return skip(reason, retryPause(++failures));
+        }
+    }
+
+    /** An observed device is read in each new session, and after a transaction of somebody else. */
+    public void importIfDue(boolean isNewSession) {
+        if (isNewSession || imports.isBehind()) {
+            check();
+        }
+    }
+
+    /** Whether the last comparison found that the configuration is all that the device has at some schema nodes. */
+    public boolean covers(List<Path> nodes) {
+        return backend.session() != 0 && !hold.isOn() && !context.hasChangesWaiting() && coverage.covers(nodes);
+    }
+
+    /** The configuration has changed, and the device has not changed with it. */
+    public void forgetCoverage() {
+        coverage = Coverage.NONE;
+    }
+
+    /** A new session has compared the device by itself. */
+    public void noteCoverage(Observed.Compared found) {
+        context.sent()
+                .confirmed()
+                .ifPresent(given -> coverage =
+                        Coverage.of(given, found, context.connection().exclusive()));
     }
 
     /** Writes the drift that a round has overwritten to the audit log. */
@@ -511,7 +578,7 @@ public final class DriftWatch implements Controller {
                     adopt(drift, Sets.union(compared.kept(), compared.returned()));
                 }
             }
-            case REPORT -> {
+            case REPORT, OBSERVE -> {
                 return interval;
             }
         }

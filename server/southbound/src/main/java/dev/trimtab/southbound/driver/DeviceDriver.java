@@ -3,6 +3,7 @@ package dev.trimtab.southbound.driver;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -10,6 +11,7 @@ import dev.trimtab.southbound.apply.ChangeSender;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ReadBack;
 import dev.trimtab.southbound.apply.ResultRecorder;
+import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.apply.TimedCommit;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -316,11 +318,13 @@ final class DeviceDriver implements Driver {
                     .filter(_ -> context.marks().isUnconfirmed(sent.target(), sent.revision()))
                     .map(why -> UNTIMED + " (" + why + ")")
                     .orElse("");
+            boolean isUnsaved = context.connection().profile().save() == DeviceProfile.Save.NEVER
+                    && !plan.change().isEmpty();
             recorder.confirmed(
                     goal,
                     steps,
                     evidence,
-                    untimed,
+                    isUnsaved ? StartupSaver.NOT_SAVED : untimed,
                     setAside.entries().stream()
                             .flatMap(entry -> results(entry, TargetResult.Status.REFUSED, entry.reason() + SET_ASIDE)));
         }

@@ -51,6 +51,9 @@ public final class Drivers implements AutoCloseable {
             throw new BackendUnavailableException(
                     backend.problem().isEmpty() ? "there is no connection" : backend.problem());
         }
+        if (context.connection().isObserved()) {
+            return device;
+        }
         if (identity.session() != session) {
             identity = new Identity(session, SystemsBehind.areToldWith(Observation.modules(backend)));
         }

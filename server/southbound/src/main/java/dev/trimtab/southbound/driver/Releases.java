@@ -170,6 +170,11 @@ public final class Releases implements AutoCloseable {
         }
     }
 
+    /** Whether an adapter at this address has got something of the target. */
+    public boolean isEnrolled(TargetId target, ConnectionSettings connection) {
+        return adapters.find(new AdapterRecord(target, connection, 0).key()).isPresent();
+    }
+
     /** The process of an adapter that has moved into the server is gone, and is not notified when the target is removed. */
     private void forgetMoved(TargetId target) {
         targets.settings(target).ifPresent(settings -> {

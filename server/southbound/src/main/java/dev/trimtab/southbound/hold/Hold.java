@@ -28,7 +28,11 @@ public final class Hold {
     /** The stored location of a device that must be compared wherever it is. */
     private static final String NOWHERE = "";
 
+    /** The same for a device that is observed, or was. */
+    private static final String WAS_OBSERVED = "observed";
+
     private final ConfigStore store;
+    private final boolean isObserved;
     private final Table<Holds.Entry> table;
 
     /** Where each backend was when it was last trusted. */
@@ -45,6 +49,7 @@ public final class Hold {
         UNRESTORED(Cause.UNRESTORED, "the recovery"),
         RESTORE(Cause.RESTORE, "the restore"),
         NEW_ADDRESS(Cause.NEW_ADDRESS, "its new address"),
+        OBSERVED(Cause.OBSERVED, "the switch to managing it"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import");
 
         private final Cause cause;
@@ -69,6 +74,7 @@ public final class Hold {
         this.target = backend.target();
         this.location = connection.location();
         this.report = report;
+        this.isObserved = connection.isObserved();
         this.restoredAt = Math.max(
                 store.jumps().newest(),
                 LastRestore.of(store).map(LastRestore::firstTransaction).orElse(0L));
@@ -80,14 +86,23 @@ public final class Hold {
      * @param hasGotChanges whether anything was sent to it at an earlier address
      */
     public synchronized void begin(boolean isRestored, boolean hasGotChanges) {
-        String trusted = locations.get(id).filter(_ -> hasGotChanges).orElse(location);
+        String trusted = isObserved
+                ? WAS_OBSERVED
+                : locations
+                        .get(id)
+                        .filter(last -> hasGotChanges || last.equals(WAS_OBSERVED))
+                        .orElse(location);
         locations.put(id, trusted);
         if (!isRestored) {
             reason = Reason.UNRESTORED;
+        } else if (isObserved) {
+            endStoredHold();
         } else if (table.get(id)
                 .filter(entry -> entry.state() != Holds.State.RELEASED)
                 .isPresent()) {
             reason = Reason.RESTORE;
+        } else if (trusted.equals(WAS_OBSERVED)) {
+            reason = Reason.OBSERVED;
         } else if (!trusted.equals(location)) {
             reason = trusted.equals(NOWHERE) ? Reason.UNDONE_IMPORT : Reason.NEW_ADDRESS;
         }
@@ -181,7 +196,7 @@ public final class Hold {
             release();
         } else if (differences > 0) {
             keep("it differs from the configuration", !found.edits().isEmpty());
-        } else if (!isVerified) {
+        } else if (!isVerified || (reason == Reason.OBSERVED && !found.isConclusive())) {
             keep("not all that it has can be compared", false);
         } else {
             release();
@@ -245,11 +260,15 @@ public final class Hold {
 
     private void release() {
         locations.put(id, location);
+        endStoredHold();
+        reason = reason == Reason.UNRESTORED ? reason : null;
+    }
+
+    private void endStoredHold() {
         table.update(
                 id,
                 entry -> entry.filter(one -> !one.values().isEmpty())
                         .map(one -> new Holds.Entry(Holds.State.RELEASED, one.values())));
-        reason = reason == Reason.UNRESTORED ? reason : null;
     }
 
     private boolean has(Holds.State state) {

@@ -99,7 +99,7 @@ public final class DeviceComparison {
         check.edits.addAll(kept);
         var additions = new Additions(given.model(), ours, present, backend.readsExactly());
         Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
-        List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
+        List<Edit.Delete> others = additions.ofOthersAnywhere(check.memory);
         if (scope == Scope.EXCLUSIVE) {
             check.addAdditions(others, _ -> true);
         } else {

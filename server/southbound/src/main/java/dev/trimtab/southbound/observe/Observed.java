@@ -30,7 +30,7 @@ public sealed interface Observed {
      * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again
      * @param orders the device's entries of each ordered list that one of the edits is about
      * @param hasLostMost whether it lacks most of the configuration, as after a reset
-     * @param others all that others have configured; only if it was read whole
+     * @param others all that others have configured in what was read
      * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
      *
      */

@@ -7,6 +7,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.apply.TimedCommit;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -62,6 +63,7 @@ public final class Reconciler {
     private final Drivers drivers;
     private final DriftWatch drift;
     private final Hold hold;
+    private final StartupSaver saver;
 
     /** Covers the connect and the first comparison of a session. */
     private final Pacer.Turn turn;
@@ -86,6 +88,7 @@ public final class Reconciler {
         this.drivers = drivers;
         this.drift = drift;
         this.hold = hold;
+        this.saver = new StartupSaver(context, backend, parts.term());
         this.turn = turn;
         this.onConfirmed = onConfirmed;
     }
@@ -145,13 +148,21 @@ public final class Reconciler {
             drift.ask(); // the comparison decides whether the hold ends
             return 0;
         }
+        if (context.connection().isObserved()) {
+            drift.importIfDue(isNewSession);
+            isNewSession = false;
+            onConfirmed.run();
+            return 0;
+        }
         if (isNewSession) {
             beginSession(driver);
             return round(); // that took time
         }
         Instant now = context.clock().instant();
         long wait = reconcile(driver, intended, now);
-        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), driver.nextDue(now).stream())
+        Optional<Instant> nextSave = saver.saveIfDue(now);
+        long untilDue = Stream.of(context.lateSets().nextDue(now), driver.nextDue(now), nextSave)
+                .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder())
                 .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1)
                 .orElse(0L);
@@ -168,6 +179,7 @@ public final class Reconciler {
             TimedCommit.noteLostSession(context);
         }
         session = present;
+        drift.forgetCoverage();
         isNewSession = true;
         if (present == 0) {
             report.disconnected(backend.problem());
@@ -185,6 +197,7 @@ public final class Reconciler {
                 && found.isConclusive()
                 && found.correctable(false).isEmpty()) {
             known = known.found(context.sent().confirmed().orElse(null));
+            drift.noteCoverage(found);
             doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
@@ -234,11 +247,18 @@ public final class Reconciler {
                 return after(driver, obstacle.get());
             }
             plan = driver.plan(goal);
+            if (plan.restoration().hasImport()
+                    || !plan.restoration().drifted().isEmpty()
+                    || !plan.leftBehind().isEmpty()) {
+                drift.forgetCoverage();
+            }
+            saver.sending(plan);
             return after(driver, driver.apply(goal, plan));
         } catch (BackendRefusedException e) {
             known = e.isPartial() ? known.found(null) : known;
             boolean stands = driver.refused(goal, plan, e);
             context.sent().refused();
+            saver.refused(e);
             if (plan != null) {
                 drift.audit(goal, driver.corrected(goal, plan, true));
             }

@@ -16,6 +16,7 @@ public enum Cause {
     RESTORE,
     NEW_ADDRESS,
     UNDONE_IMPORT,
+    OBSERVED,
     OTHER;
 
     public String word() {

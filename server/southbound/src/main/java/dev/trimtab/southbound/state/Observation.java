@@ -77,7 +77,8 @@ public final class Observation {
                                 now,
                                 Path.ROOT,
                                 () -> new Reported(id, model, targets, clock, telemetry),
-                                telemetry.pacer().turn())
+                                telemetry.pacer().turn(),
+                                report::subscriptionError)
                         .begin();
             }
         } catch (InterruptedException e) {
@@ -130,7 +131,8 @@ public final class Observation {
                                 now,
                                 SystemsBehind.SYSTEMS,
                                 () -> new SystemsBehind(report::systems),
-                                telemetry.pacer().turn())
+                                telemetry.pacer().turn(),
+                                _ -> {})
                         .begin();
             } else {
                 report.systems(List.of());

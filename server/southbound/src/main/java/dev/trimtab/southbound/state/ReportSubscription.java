@@ -9,6 +9,7 @@ import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -18,14 +19,28 @@ import java.util.function.Supplier;
 final class ReportSubscription {
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
+    /** Junos neither answers nor refuses a stream in an encoding that it lacks. */
+    private static final Duration SILENCE = Duration.ofMinutes(1);
+
     private final Backend backend;
+    private final Consumer<String> onError;
     private final long session;
     private final Path path;
     private final Pacer.Turn turn;
     private final Supplier<ReportListener> followers;
 
-    /** @param followers gives a new one each time, because all state is sent again */
-    ReportSubscription(Backend backend, long session, Path path, Supplier<ReportListener> followers, Pacer.Turn turn) {
+    /**
+     * @param followers gives a new one each time, because all state is sent again
+     * @param onError is told why there are no reports, and an empty text when there are
+     */
+    ReportSubscription(
+            Backend backend,
+            long session,
+            Path path,
+            Supplier<ReportListener> followers,
+            Pacer.Turn turn,
+            Consumer<String> onError) {
+        this.onError = onError;
         this.turn = turn;
         this.backend = backend;
         this.session = session;
@@ -47,7 +62,12 @@ final class ReportSubscription {
             return;
         }
         if (backend.session() == session) {
-            backend.follow(path, new Attempt(followers.get(), failures));
+            var attempt = new Attempt(followers.get(), failures);
+            Later.run(
+                    SILENCE,
+                    () -> attempt.showFirst(
+                            "the backend has not answered the subscription; check subscribe-encoding and telemetry-path"));
+            backend.follow(path, attempt);
         } else {
             turn.end();
         }
@@ -57,6 +77,7 @@ final class ReportSubscription {
         private final ReportListener follower;
         private final int failures;
         private final long begun = System.nanoTime();
+        private volatile boolean hasAnswered;
 
         Attempt(ReportListener follower, int failures) {
             this.follower = follower;
@@ -66,7 +87,28 @@ final class ReportSubscription {
         @Override
         public void told(List<Path> gone, List<Reading> news) {
             follower.told(gone, news);
+            synced();
+        }
+
+        @Override
+        public void synced() {
+            if (!hasAnswered) {
+                show("");
+            }
             turn.end();
+        }
+
+        synchronized void showFirst(String error) {
+            if (!hasAnswered && backend.session() == session) {
+                onError.accept(error);
+            }
+        }
+
+        private synchronized void show(String error) {
+            hasAnswered = true;
+            if (backend.session() == session) {
+                onError.accept(error);
+            }
         }
 
         @Override
@@ -76,6 +118,13 @@ final class ReportSubscription {
 
         @Override
         public void ended(boolean refused) {
+            failed(refused, "the backend has ended it");
+        }
+
+        @Override
+        public void failed(boolean refused, String reason) {
+            show((refused ? "the subscription is refused: " : "the subscription is lost, and is tried again: ")
+                    + reason);
             follower.ended(refused);
             turn.end();
             if (!refused) {

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Ascii;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +56,10 @@ public final class StateReport {
 
     private List<SystemHealth> systems = List.of();
     private List<String> setAside = List.of();
+
+    /** The leaves that {@link #note} has set. */
+    private final Map<String, String> notes = new HashMap<>();
+
     /** How many the last comparison found. */
     private int differences;
     /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
@@ -89,6 +95,9 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("set-aside"), "[]"));
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
+        edits.add(new Edit.Delete(state.child("observe-only"), "true"));
+        unsaved("");
+        subscriptionError("");
         report(edits);
         end();
     }
@@ -109,6 +118,7 @@ public final class StateReport {
      */
     public synchronized void disconnected(String problem) {
         connected = false;
+        subscriptionError("");
         if (!problem.isEmpty()) {
             problem(problem);
         }
@@ -210,6 +220,42 @@ public final class StateReport {
             Path list = state.child("set-aside");
             put(some.isEmpty() ? new Edit.Delete(list, "[]") : new Edit.Put(list, json(some), null));
             partlyInEffect(!some.isEmpty());
+        }
+    }
+
+    public void observeOnly() {
+        put(new Edit.Put(state.child("observe-only"), "true", null));
+    }
+
+    /** A read of an observed device has ended. Nothing is pending there, so its drift and doubt decide the state. */
+    public synchronized void observed(String problem) {
+        if (connected) {
+            isFailing = false;
+            put(
+                    !problem.isEmpty()
+                            ? error(Cause.OTHER, problem)
+                            : differences > 0 && unverified.isEmpty() ? List.of() : doubt(),
+                    sync("in-sync"));
+        }
+    }
+
+    /** Why a restart of the device would lose changes; empty if it would not. */
+    public void unsaved(String reason) {
+        note("unsaved", reason);
+    }
+
+    /** Why the backend reports no state; empty if it does. */
+    void subscriptionError(String reason) {
+        note("subscription-error", reason);
+    }
+
+    private synchronized void note(String name, String text) {
+        if (!text.equals(notes.getOrDefault(name, ""))) {
+            notes.put(name, text);
+            put(
+                    text.isEmpty()
+                            ? new Edit.Delete(state.child(name), "\"\"")
+                            : leaf(name, Ascii.truncate(masked(text), ERROR_MAX, "")));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.state;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -28,7 +29,9 @@ public final class TargetState {
             .map(value -> '"' + value + '"')
             .toList();
 
-    private static final String PARTLY = "partly-in-effect";
+    /** The target shows these if any backend has them. */
+    private static final List<String> OF_ANY =
+            List.of("partly-in-effect", "observe-only", "subscription-error", "unsaved");
 
     private final StateReports reports;
     private final Path entry;
@@ -101,9 +104,7 @@ public final class TargetState {
                 Comparator.comparingInt(one -> SYNC.indexOf(one.getOrDefault("sync", "\"pending\"")))));
         now.putIfAbsent("sync", "\"pending\"");
         now.putIfAbsent("connection", "\"connecting\"");
-        if (fields.values().stream().anyMatch(one -> one.containsKey(PARTLY))) {
-            now.put(PARTLY, "true");
-        }
+        fields.values().forEach(one -> Maps.filterKeys(one, OF_ANY::contains).forEach(now::putIfAbsent));
         Map<String, String> before = shown;
         before.forEach((name, json) -> {
             if (!json.equals(now.get(name))) {

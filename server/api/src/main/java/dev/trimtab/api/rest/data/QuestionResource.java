@@ -10,9 +10,11 @@ import dev.trimtab.contract.csv.RowsCsv;
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
 import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.AnswerPage;
+import dev.trimtab.queries.list.Inquiry;
 import dev.trimtab.queries.list.RowQuestion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +27,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Questions over many targets: {@code /api/v1/rows}. */
-public record QuestionResource(ReadService reads) {
+public record QuestionResource(ReadService reads, AnswerSource source) {
     private static final int LIMIT = 1000;
     private static final int LIMIT_MAX = 10_000;
 
@@ -35,8 +37,14 @@ public record QuestionResource(ReadService reads) {
                 new RowQuestion(query.path("path").toString(), query.text("filter", ""), query.text("fields", ""));
         List<TargetId> targets = reads.select(call.principal(), query.requiredSelector());
         boolean areAllLoaded = Collections.disjoint(Set.copyOf(reads.loading(call.principal())), targets);
+        var inquiry = new Inquiry(
+                reads,
+                call.principal(),
+                question,
+                source,
+                query.truth("devices", false) ? AnswerSource.From.DEVICE : AnswerSource.From.STORE);
         send(call, false, (limit, cursor) -> {
-            var page = AnswerPage.of(reads, call.principal(), targets, question, limit, cursor);
+            var page = AnswerPage.of(inquiry, targets, limit, cursor);
             if (cursor.isEmpty() && areAllLoaded && question.misfitOfAll().isPresent()) {
                 throw Json.malformed(question.misfitOfAll().orElseThrow());
             }
@@ -84,12 +92,11 @@ public record QuestionResource(ReadService reads) {
                                 row -> new RowDto(row.target().value(), row.path(), row.values())
                                         .withSince(since.apply(row).orElse(null))))
                 .withNext(page.next().orElse(null));
+        List<UncheckedTargetsDto> unchecked = each(
+                page.gaps().entrySet(),
+                gap -> new UncheckedTargetsDto(gap.getKey(), each(gap.getValue(), TargetId::value)));
         return page.totals()
-                .map(all -> dto.withCount(all.rows())
-                        .withTargets(all.targets())
-                        .withUnchecked(each(
-                                all.gaps().entrySet(),
-                                gap -> new UncheckedTargetsDto(gap.getKey(), each(gap.getValue(), TargetId::value)))))
-                .orElse(dto);
+                .map(all -> dto.withCount(all.rows()).withTargets(all.targets()).withUnchecked(unchecked))
+                .orElse(unchecked.isEmpty() ? dto : dto.withUnchecked(unchecked));
     }
 }

@@ -154,7 +154,9 @@ public final class TargetCatalog {
         }
         Duration requestTimeout = seconds(leaves, "/request-timeout");
         var drift = new Drift(
-                Drift.Policy.valueOf(leaf(leaves, "/drift").toUpperCase(Locale.ROOT)),
+                "true".equals(optional(leaves, "/observe-only"))
+                        ? Drift.Policy.OBSERVE
+                        : Drift.Policy.valueOf(leaf(leaves, "/drift").toUpperCase(Locale.ROOT)),
                 seconds(leaves, "/drift-interval"),
                 !"false".equals(optional(leaves, "/read-back")),
                 patterns(leaves, "/strict-path"),

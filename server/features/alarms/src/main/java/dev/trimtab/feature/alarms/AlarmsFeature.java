@@ -38,6 +38,7 @@ import dev.trimtab.feature.alarms.source.ModelAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
+import dev.trimtab.feature.alarms.source.SubscriptionAlarms;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 /** One list of all that needs somebody, and the routes that tell people. See ADR 103. */
 public final class AlarmsFeature implements Feature {
     private final Kernel kernel;
+    private final Backends backends;
     private final Supplier<List<AlarmSource>> sources;
     private final SystemSection<AlarmSettings> section;
     private final BackendAlarms backendAlarms;
@@ -97,6 +99,7 @@ public final class AlarmsFeature implements Feature {
             Function<TargetId, Access> access) {
         Targets targets = kernel.targets();
         this.kernel = kernel;
+        this.backends = backends;
         this.sources = sources;
         section = AlarmSettings.section(targets);
         Supplier<NetworkSettings> network = () -> configured().network();
@@ -113,7 +116,11 @@ public final class AlarmsFeature implements Feature {
                 new ServerAlarms(kernel, supervisor, workflows, disk),
                 new NodeAlarms(cluster, kernel.clock()),
                 new RuleAlarms(targets, () -> configured().rules()),
-                new ComplianceAlarms(kernel, () -> configured().compliance(), violations),
+                new SubscriptionAlarms(
+                        targets,
+                        () -> configured().rules(),
+                        view -> configured().compliance().stream().anyMatch(rule -> rule.needsStateOf(view))),
+                new ComplianceAlarms(kernel, backends, () -> configured().compliance(), violations),
                 new SettingsAlarms(targets, kernel.models(), this::configured),
                 new ModelAlarms(kernel.models()),
                 new PoolAlarms(targets, network),
@@ -181,7 +188,8 @@ public final class AlarmsFeature implements Feature {
         api.routes().answer(AlarmsApi.LIST_ALARMS, resource::list);
         api.routes().answer(AlarmsApi.GET_ALARM, resource::get);
         api.routes().answer(AlarmsApi.TEST_ALARM_ROUTE, trial::post);
-        var compliance = new ComplianceResource(kernel, () -> configured().compliance(), violations);
+        var compliance =
+                new ComplianceResource(kernel, backends, () -> configured().compliance(), violations);
         api.routes().answer(AlarmsApi.LIST_COMPLIANCE_RULES, compliance::list);
         api.routes().handle(AlarmsApi.LIST_VIOLATIONS, compliance::report);
     }

@@ -39,6 +39,11 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
         return Encoding.valueOf(profile.encoding().name());
     }
 
+    Encoding subscribeEncoding() {
+        return Encoding.valueOf(Objects.requireNonNullElse(profile.subscribeEncoding(), profile.encoding())
+                .name());
+    }
+
     /** The path itself, or for a root that the device lacks, those nodes at the top that are wanted. */
     List<Path> parts(Path path, Predicate<SchemaNode> wanted) {
         return profile.lacks(path)

@@ -95,7 +95,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         DevicePaths paths = values.paths();
         var list = SubscriptionList.newBuilder()
                 .addSubscription(Subscription.newBuilder().setPath(paths.encode(at)))
-                .setEncoding(paths.encoding());
+                .setEncoding(paths.subscribeEncoding());
         paths.prefix().ifPresent(list::setPrefix);
         List<Notification> told = SubscribeOnce.ask(connection.channel(), list, timeout);
         if (!told.isEmpty() || !paths.mayWantOrigin()) {

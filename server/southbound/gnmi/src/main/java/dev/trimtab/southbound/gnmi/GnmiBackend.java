@@ -17,6 +17,7 @@ import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionMode;
+import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
@@ -49,6 +50,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +62,10 @@ final class GnmiBackend implements Backend {
     /** How gRPC's libraries say that a message is too large. The same code also means "busy", which passes. */
     private static final Pattern TOO_LARGE =
             Pattern.compile("(?i)larger than max|exceeds maximum size|too (large|big|long)");
+
+    /** How gRPC itself words an INTERNAL, after which the Set may have been carried out. */
+    private static final Pattern OF_TRANSPORT =
+            Pattern.compile("RST_STREAM|GOAWAY|HTTP/2|HTTP status|unexpected EOS|end-of-stream|for unary call");
 
     private static final Metadata.Key<String> REFUSAL =
             Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
@@ -123,16 +129,37 @@ final class GnmiBackend implements Backend {
 
     @Override
     public boolean arbitrates() {
+        return values.paths().profile().checksTerm() && takesTerm();
+    }
+
+    private boolean takesTerm() {
         return sessionWithoutArbitration != session();
     }
 
     @Override
     public void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
+        send(withTerm -> request(change, withTerm));
+    }
+
+    /** As EOS takes it: a command under the origin {@code cli}. */
+    @Override
+    public void save(long term) throws BackendRefusedException, BackendUnavailableException {
+        Update.Builder command = Update.newBuilder();
+        command.getPathBuilder().setOrigin("cli");
+        command.getValBuilder().setAsciiVal("write memory");
+        var nothing = new BackendChange(term, List.of(), List.of(), List.of());
+        send(withTerm ->
+                request(nothing, withTerm).toBuilder().addUpdate(command).build());
+    }
+
+    /** @param request makes the Set with its term, or without */
+    private void send(Function<Boolean, SetRequest> request)
+            throws BackendRefusedException, BackendUnavailableException {
         try {
-            if (arbitrates()) {
-                setWithTerm(change);
+            if (takesTerm()) {
+                setWithTerm(request);
             } else {
-                call(request(change, false));
+                call(request.apply(false));
             }
         } catch (StatusRuntimeException e) {
             throw translated(e);
@@ -143,11 +170,11 @@ final class GnmiBackend implements Backend {
      * UNIMPLEMENTED may have any cause, and a proxy says it while its backend restarts. A device counts as one without master arbitration
      * only if it says so twice and then takes the same Set without the term, and only for this session.
      */
-    private void setWithTerm(BackendChange change) throws BackendRefusedException {
+    private void setWithTerm(Function<Boolean, SetRequest> request) throws BackendRefusedException {
         long session = session();
         for (int attempt = 0; attempt < 2; attempt++) {
             try {
-                call(request(change, true));
+                call(request.apply(true));
                 return;
             } catch (StatusRuntimeException e) {
                 if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
@@ -155,7 +182,7 @@ final class GnmiBackend implements Backend {
                 }
             }
         }
-        call(request(change, false));
+        call(request.apply(false));
         sessionWithoutArbitration = session;
         log.atWarn()
                 .addKeyValue("target", target)
@@ -176,6 +203,12 @@ final class GnmiBackend implements Backend {
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
                     && TOO_LARGE.matcher(reason).find()) {
                 throw tooLarge(request, reason);
+            }
+            if (values.paths().profile().habits().contains(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
+                    && e.getStatus().getCode() == Status.Code.INTERNAL
+                    && e.getCause() == null
+                    && !OF_TRANSPORT.matcher(reason).find()) {
+                throw new BackendRefusedException(reason);
             }
             throw e;
         }

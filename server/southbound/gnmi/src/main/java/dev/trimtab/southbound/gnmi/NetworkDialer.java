@@ -5,6 +5,7 @@ import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.DeviceProfile;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -31,6 +32,9 @@ final class NetworkDialer implements Dialer {
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final Duration HEARTBEAT = SILENCE.minusSeconds(5);
+
+    /** For a device that closes idle connections. Pings do not count there; calls do. */
+    private static final Duration QUICK_HEARTBEAT = Duration.ofSeconds(2);
 
     private final ConnectionSettings settings;
     private final TlsContexts contexts;
@@ -63,20 +67,26 @@ final class NetworkDialer implements Dialer {
 
     @Override
     public ManagedChannel open(String address) throws DialException {
-        return open(address, _ -> {});
+        return open(
+                address,
+                settings.profile().habits().contains(DeviceProfile.Habit.CLOSES_IDLE_CONNECTIONS)
+                        ? QUICK_HEARTBEAT
+                        : HEARTBEAT,
+                _ -> {});
     }
 
     @Override
     public ManagedChannel openForReports(String address) throws DialException {
-        return open(address, builder -> builder.executor(reports));
+        return open(address, HEARTBEAT, builder -> builder.executor(reports));
     }
 
-    private ManagedChannel open(String address, Consumer<NettyChannelBuilder> more) throws DialException {
+    private ManagedChannel open(String address, Duration heartbeat, Consumer<NettyChannelBuilder> more)
+            throws DialException {
         var opened = new CompletableFuture<ManagedChannel>();
         NettyChannelBuilder builder = builder(address, () -> opened.join().shutdown());
         more.accept(builder);
         opened.complete(builder.build());
-        return Heartbeat.on(opened.join(), HEARTBEAT);
+        return Heartbeat.on(opened.join(), heartbeat);
     }
 
     /** @param giveUp ends the channel */

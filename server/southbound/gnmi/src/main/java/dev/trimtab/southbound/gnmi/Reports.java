@@ -20,6 +20,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,7 +82,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         DevicePaths paths = values.paths();
         var list = SubscriptionList.newBuilder()
                 .setMode(SubscriptionList.Mode.STREAM)
-                .setEncoding(paths.encoding());
+                .setEncoding(paths.subscribeEncoding());
         paths.prefix().ifPresent(list::setPrefix);
         if (namesOrigin) {
             list.getPrefixBuilder().setOrigin(GnmiPrefix.NATIVE_ORIGIN);
@@ -115,6 +116,8 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
             requireNonNull(request).cancel("asked again with an origin", null);
             new Reports(values, path, parts, extensions, follower, onEnd, true).begin(requireNonNull(channel));
             return;
+        } else if (response.getSyncResponse()) {
+            follower.synced();
         }
         requireNonNull(request).request(1);
     }
@@ -140,7 +143,10 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
                     .addKeyValue("reason", status)
                     .log("the backend reports nothing more");
             onEnd.run();
-            follower.ended(FOR_GOOD.contains(status.getCode()));
+            follower.failed(
+                    FOR_GOOD.contains(status.getCode()),
+                    Objects.requireNonNullElse(
+                            status.getDescription(), status.getCode().name()));
         }
     }
 

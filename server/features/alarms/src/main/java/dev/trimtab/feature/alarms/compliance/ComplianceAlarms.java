@@ -9,6 +9,7 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.feature.alarms.source.TargetCache;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class ComplianceAlarms implements AlarmSource {
             new AlarmType("not-compliant", "Look at the rule's violations, and correct them.");
 
     private final Targets targets;
+    private final AnswerSource source;
     private final Supplier<List<ComplianceRule>> configured;
     private final Violations violations;
     private final InstantSource clock;
@@ -40,10 +43,12 @@ public final class ComplianceAlarms implements AlarmSource {
     /** The digests of the rules of each target. */
     private Map<String, List<String>> ofTarget = Map.of();
 
-    public ComplianceAlarms(Kernel kernel, Supplier<List<ComplianceRule>> configured, Violations violations) {
+    public ComplianceAlarms(
+            Kernel kernel, AnswerSource source, Supplier<List<ComplianceRule>> configured, Violations violations) {
         this.targets = kernel.targets();
         this.clock = kernel.clock();
         this.configured = configured;
+        this.source = source;
         this.violations = violations;
     }
 
@@ -101,6 +106,10 @@ public final class ComplianceAlarms implements AlarmSource {
     private List<Set<String>> checkTargets(List<ComplianceRule> now) {
         Map<String, RowQuestion> questions = new HashMap<>();
         now.forEach(rule -> questions.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
+        Map<String, RowQuestion> ofDevices = new HashMap<>();
+        now.stream()
+                .filter(ComplianceRule::devices)
+                .forEach(rule -> ofDevices.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
         List<TargetView> views = now.isEmpty()
                 ? List.of()
                 : targets.all().stream()
@@ -113,20 +122,43 @@ public final class ComplianceAlarms implements AlarmSource {
                         view.snapshot().revision(),
                         view.snapshot().time(),
                         view.model().id(),
-                        view.reported()),
-                view -> check(view, questions));
+                        view.reported(),
+                        lastReads(view, ofDevices).values().stream()
+                                .map(data -> List.of(data.time(), data.gap()))
+                                .toList()),
+                view -> check(view, questions, lastReads(view, ofDevices)));
+    }
+
+    /** By the digests of the rules that ask this target's device. */
+    private Map<String, AnswerSource.Data> lastReads(TargetView view, Map<String, RowQuestion> ofDevices) {
+        Map<String, AnswerSource.Data> reads = new TreeMap<>();
+        for (String rule : rulesOf(view)) {
+            RowQuestion question = ofDevices.get(rule);
+            if (question != null) {
+                reads.put(
+                        rule,
+                        question.data(view.snapshot(), source, AnswerSource.From.LAST_READ)
+                                .get());
+            }
+        }
+        return reads;
     }
 
     private List<String> rulesOf(TargetView view) {
         return ofTarget.getOrDefault(view.snapshot().target().value(), List.of());
     }
 
-    private Set<String> check(TargetView view, Map<String, RowQuestion> questions) {
+    private Set<String> check(
+            TargetView view, Map<String, RowQuestion> questions, Map<String, AnswerSource.Data> reads) {
         Map<String, RowQuestion.Result> results = new HashMap<>();
         for (String rule : rulesOf(view)) {
             RowQuestion question = Objects.requireNonNull(questions.get(rule));
             if (question.misfit(view.model()).isEmpty()) {
-                results.put(rule, question.ask(new VisibleTarget(view, Visibility.MASKED)));
+                results.put(
+                        rule,
+                        question.ask(
+                                new VisibleTarget(view, Visibility.MASKED),
+                                reads.getOrDefault(rule, AnswerSource.Data.of(view.snapshot(), ""))));
             }
         }
         return violations.update(view.snapshot().target(), results, clock.instant());

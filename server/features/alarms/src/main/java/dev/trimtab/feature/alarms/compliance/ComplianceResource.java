@@ -7,9 +7,11 @@ import dev.trimtab.contract.alarms.ComplianceRuleDto;
 import dev.trimtab.contract.alarms.ComplianceRulesDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.AnswerPage;
+import dev.trimtab.queries.list.Inquiry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,23 +19,26 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/compliance-rules}. A report is the rule's question, asked now with the caller's rights. */
-public record ComplianceResource(Kernel kernel, Supplier<List<ComplianceRule>> rules, Violations violations) {
+public record ComplianceResource(
+        Kernel kernel, AnswerSource source, Supplier<List<ComplianceRule>> rules, Violations violations) {
 
     public ComplianceRulesDto list(Call<?> call) {
         return new ComplianceRulesDto(visible(call).map(rule -> dto(call, rule)).toList());
     }
 
     private ComplianceRuleDto dto(Call<?> call, ComplianceRule rule) {
-        AnswerPage.Totals totals = page(call, rule, 0, "").totals().orElseThrow();
-        int unchecked = totals.gaps().values().stream().mapToInt(List::size).sum();
+        AnswerPage page = page(call, rule, rule.from(), 0, "");
+        AnswerPage.Totals totals = page.totals().orElseThrow();
+        int unchecked = page.gaps().values().stream().mapToInt(List::size).sum();
         return new ComplianceRuleDto(
-                rule.name(),
-                rule.selection().selector(),
-                rule.path(),
-                rule.filter(),
-                totals.targets(),
-                totals.rows(),
-                unchecked);
+                        rule.name(),
+                        rule.selection().selector(),
+                        rule.path(),
+                        rule.filter(),
+                        totals.targets(),
+                        totals.rows(),
+                        unchecked)
+                .withDevices(rule.devices());
     }
 
     public void report(Call<?> call) {
@@ -43,15 +48,16 @@ public record ComplianceResource(Kernel kernel, Supplier<List<ComplianceRule>> r
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no compliance rule " + name + " that you may read")
                         .asException());
+        AnswerSource.From from = call.query().truth("devices", false) ? AnswerSource.From.DEVICE : rule.from();
         QuestionResource.send(call, true, (limit, cursor) -> {
             Map<TargetId, JsonNode> records = new HashMap<>();
             return QuestionResource.dto(
-                    page(call, rule, limit, cursor),
+                    page(call, rule, from, limit, cursor),
                     row -> Violations.since(records.computeIfAbsent(row.target(), violations::of), rule, row.path()));
         });
     }
 
-    private AnswerPage page(Call<?> call, ComplianceRule rule, int limit, String cursor) {
+    private AnswerPage page(Call<?> call, ComplianceRule rule, AnswerSource.From from, int limit, String cursor) {
         List<TargetId> targets = rule.selection().targets().stream()
                 .map(TargetId::new)
                 .filter(target -> kernel.authorizer()
@@ -59,7 +65,8 @@ public record ComplianceResource(Kernel kernel, Supplier<List<ComplianceRule>> r
                         .allowsAnything())
                 .sorted()
                 .toList();
-        return AnswerPage.of(kernel.reads(), call.principal(), targets, rule.question(), limit, cursor);
+        return AnswerPage.of(
+                new Inquiry(kernel.reads(), call.principal(), rule.question(), source, from), targets, limit, cursor);
     }
 
     private Stream<ComplianceRule> visible(Call<?> call) {

@@ -1,6 +1,8 @@
 package dev.trimtab.feature.alarms.compliance;
 
 import dev.trimtab.core.feed.Binds;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -15,15 +17,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** An entry of {@code /system/alarms/compliance-rule}. */
-public record ComplianceRule(String name, Selection selection, String path, String filter, String fields) {
+public record ComplianceRule(
+        String name, Selection selection, String path, String filter, String fields, boolean devices) {
 
     @Binds
-    static ComplianceRule of(String name, String selector, String path, String filter, String fields) {
-        return new ComplianceRule(name, new Selection(selector, Set.of()), path, filter, fields);
+    static ComplianceRule of(String name, String selector, String path, String filter, String fields, boolean devices) {
+        return new ComplianceRule(name, new Selection(selector, Set.of()), path, filter, fields, devices);
     }
 
     public ComplianceRule in(TargetLabels labels) {
-        return new ComplianceRule(name, selection.in(labels), path, filter, fields);
+        return new ComplianceRule(name, selection.in(labels), path, filter, fields, devices);
     }
 
     /** Its place in {@code system}. */
@@ -33,7 +36,16 @@ public record ComplianceRule(String name, Selection selection, String path, Stri
 
     /** Changes with its question, since the violations of another question begin anew. */
     String digest() {
-        return Violations.digest(name + "\n" + path + "\n" + filter);
+        return Violations.digest(name + "\n" + path + "\n" + filter + (devices ? "\ndevices" : ""));
+    }
+
+    AnswerSource.From from() {
+        return devices ? AnswerSource.From.LAST_READ : AnswerSource.From.STORE;
+    }
+
+    public boolean needsStateOf(TargetView view) {
+        return selection.targets().contains(view.snapshot().target().value())
+                && question().needsState(view.model());
     }
 
     RowQuestion question() {

@@ -21,8 +21,10 @@ final class ComplianceCommands {
 
         Declaration show = compliance.verb("show", "Lists the violations of a rule, with the time when each began.");
         var name = show.argument("RULE", "its name");
+        var devices = show.flag("--devices", "reads the devices now");
         var output = show.options(new RowsOutput(show.terminal()));
-        show.runs(api -> output.print(api, Call.of(AlarmsApi.LIST_VIOLATIONS, name.get()), true));
+        show.runs(api -> output.print(
+                api, RowsOutput.asking(Call.of(AlarmsApi.LIST_VIOLATIONS, name.get()), devices.get()), true));
 
         Declaration remove = compliance.verb("remove", "Removes a rule.");
         var removed = remove.argument("RULE", "its name");

@@ -1,0 +1,44 @@
+package dev.trimtab.core.read;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the configuration that a question is answered from, without access control. Thread-safe. Source: ADR 137. */
+@FunctionalInterface
+public interface AnswerSource {
+    /** Where the configuration comes from. */
+    enum From {
+        STORE,
+        /** The device is read now. Only this blocks. */
+        DEVICE,
+        /** The device is read in the background, at its drift interval, for as long as somebody asks. */
+        LAST_READ
+    }
+
+    /**
+     * A configuration, at least at the nodes that were asked for.
+     *
+     * @param configuration null if it is not known
+     * @param time changes whenever the configuration does
+     * @param gap why an answer may be incomplete; empty if it is complete. It names no data, since any reader sees it
+     */
+    record Data(@Nullable TargetSnapshot configuration, Instant time, String gap) {
+        public static Data of(TargetSnapshot stored, String gap) {
+            return new Data(stored, stored.time(), gap);
+        }
+
+        public static Data unknown(String reason) {
+            return new Data(null, Instant.EPOCH, reason);
+        }
+    }
+
+    /**
+     * The configuration of one target.
+     *
+     * @param nodes the schema paths of the lists and leaves that the answer depends on; at least one
+     */
+    Data data(TargetSnapshot stored, List<Path> nodes, From from);
+}

@@ -1,0 +1,64 @@
+package dev.trimtab.feature.alarms.source;
+
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Targets that report no state, although a rule depends on it. */
+public record SubscriptionAlarms(
+        Targets targets, Supplier<List<AlarmRule>> rules, Predicate<TargetView> hasComplianceRuleOnState)
+        implements AlarmSource {
+    private static final AlarmType FAILED = new AlarmType(
+            "subscription-failed",
+            "Check the connection's profile, subscribe-encoding and telemetry-path, and the login's rights.");
+
+    /** A lost subscription is usually back by then. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    @Override
+    public String name() {
+        return "subscriptions";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(FAILED);
+    }
+
+    @Override
+    public void check(Findings findings) {
+        BackendAlarms.states(targets).forEach((name, state) -> {
+            String error = state.text("subscription-error");
+            if (!error.isEmpty()) {
+                var target = new TargetId(name);
+                if (targets.findLoaded(target)
+                        .filter(hasComplianceRuleOnState.or(this::hasAlarmRule))
+                        .isPresent()) {
+                    findings.raise(new Finding(
+                                    FAILED.at(Resource.of(target)),
+                                    Severity.MAJOR,
+                                    "The rules on the state of " + target + " are not checked, because " + error)
+                            .mendedAt(BackendAlarms.page(target))
+                            .after(GRACE));
+                }
+            }
+        });
+    }
+
+    private boolean hasAlarmRule(TargetView view) {
+        return rules.get().stream()
+                .anyMatch(rule ->
+                        rule.isFor(view.snapshot().target(), view.model().id())
+                                && rule.leaf(view.model()).isPresent());
+    }
+}

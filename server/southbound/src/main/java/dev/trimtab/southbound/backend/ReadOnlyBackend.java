@@ -1,0 +1,99 @@
+package dev.trimtab.southbound.backend;
+
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.read.FetchedState;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The connection to an observed device. It passes on reads alone. A method that is not listed here keeps its default, and so never reaches
+ * the device. Source: ADR 137.
+ */
+public final class ReadOnlyBackend implements Backend {
+    private final TargetId target;
+    private final Backend device;
+
+    public ReadOnlyBackend(TargetId target, Backend device) {
+        this.target = target;
+        this.device = device;
+    }
+
+    /** What somebody is told who wants to write. */
+    public static FailureException refusal(TargetId target) {
+        return new Failure.FailedPrecondition("target " + target
+                        + " is only observed, so nothing is written to it. Leave it out, or first run 'trimtab targets manage "
+                        + target + "'")
+                .asException();
+    }
+
+    @Override
+    public void set(BackendChange change) throws BackendRefusedException {
+        throw new BackendRefusedException(refusal(target).failure().message());
+    }
+
+    @Override
+    public String call(Path action, ActionCall call) {
+        throw refusal(target);
+    }
+
+    @Override
+    public Optional<Set<Path>> actions(SchemaAction wanted) {
+        return device.actions(wanted);
+    }
+
+    @Override
+    public long session() {
+        return device.session();
+    }
+
+    @Override
+    public String problem() {
+        return device.problem();
+    }
+
+    @Override
+    public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return device.read(at);
+    }
+
+    @Override
+    public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+        return device.read(places);
+    }
+
+    @Override
+    public Habits habits() {
+        return device.habits();
+    }
+
+    @Override
+    public boolean readsExactly() {
+        return device.readsExactly();
+    }
+
+    @Override
+    public List<Module> modules() throws BackendRefusedException, BackendUnavailableException {
+        return device.modules();
+    }
+
+    @Override
+    public void follow(Path path, ReportListener follower) {
+        device.follow(path, follower);
+    }
+
+    @Override
+    public FetchedState refresh(List<Path> paths) {
+        return device.refresh(paths);
+    }
+
+    @Override
+    public void close() {
+        device.close();
+    }
+}

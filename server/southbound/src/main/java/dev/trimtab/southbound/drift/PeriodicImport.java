@@ -1,0 +1,166 @@
+package dev.trimtab.southbound.drift;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.Skipped;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.apply.ResultRecorder;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Makes what an observed device has the configuration of its target. Only the drift check runs it. Source: ADR 137. */
+public final class PeriodicImport {
+    private static final Principal AUTHOR = Principal.ofServer("backends", Source.OBSERVATION);
+
+    private final BackendContext context;
+    private final Backlog backlog;
+    private final Drivers drivers;
+    private final Pacer.Turn turn;
+    private final Function<Command, CommitResult> commit;
+
+    /**
+     * The state after one read.
+     *
+     * @param edits what would lead the device back to the configuration
+     * @param leftOut what the device has, and no import takes
+     * @param problem why the differences were not imported; empty if nobody has tried
+     */
+    record Result(List<Edit> edits, boolean hasLostMost, List<Path> leftOut, String problem) {
+        Observed.Compared compared() {
+            return new Observed.Compared(
+                    edits,
+                    List.of(),
+                    Set.of(),
+                    List.of(),
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    Map.of(),
+                    hasLostMost,
+                    List.of(),
+                    true);
+        }
+    }
+
+    public PeriodicImport(
+            Drivers.Parts parts, Drivers drivers, Pacer.Turn turn, Function<Command, CommitResult> commit) {
+        this.context = parts.context();
+        this.backlog = parts.backlog();
+        this.drivers = drivers;
+        this.turn = turn;
+        this.commit = commit;
+    }
+
+    /** Whether the target has a revision that was not found at the device. Waits for an import that is being committed. */
+    synchronized boolean isBehind() {
+        return context.hasChangesWaiting();
+    }
+
+    /** Reads the device when it is its turn. Unless {@code commits}, it only compares. */
+    Result run(boolean commits) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+        turn.await(!commits);
+        try {
+            TargetSnapshot stored = stored();
+            return compare(stored, drivers.get().discover(stored).beside(context.claimsOn(stored), stored), commits);
+        } finally {
+            turn.end();
+        }
+    }
+
+    private Result compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits)
+            throws BackendRefusedException, InterruptedException {
+        TargetSnapshot device =
+                Nodes.written(Nodes.empty(stored), List.of(new Edit.Put(Path.ROOT, found.json(), null)));
+        if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
+            throw new BackendRefusedException(
+                    "it shows nothing that the model knows; check the login's rights, the profile and the model");
+        }
+        List<Path> leftOut = found.foreign().stream().map(Violation::path).toList();
+        List<Edit> edits = TreeEdits.edits(stored.model(), device.root(), stored.root());
+        if (edits.isEmpty()) {
+            confirm(stored);
+        } else if (2
+                        * found.deleted(stored).stream()
+                                .mapToLong(node -> Nodes.leaves(node.node()))
+                                .sum()
+                > Nodes.leaves(stored.root())) {
+            return new Result(
+                    edits,
+                    true,
+                    leftOut,
+                    "the device shows less than half of its last import, so that is kept. If this is right, run 'trimtab drift "
+                            + stored.target() + " --adopt'");
+        } else if (commits && !backlog.isClosed()) {
+            try {
+                commit(stored, found);
+                return new Result(List.of(), false, leftOut, "");
+            } catch (FailureException e) {
+                return new Result(
+                        edits,
+                        false,
+                        leftOut,
+                        "what the device has cannot be imported: " + e.failure().message());
+            }
+        }
+        return new Result(edits, false, leftOut, "");
+    }
+
+    private synchronized void commit(TargetSnapshot stored, DeviceConfiguration found) throws InterruptedException {
+        TargetId target = stored.target();
+        var all = new Operation.Replace(
+                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true));
+        CommitResult result = commit.apply(new Command(
+                        AUTHOR, List.of(all), "observed at the device", "", Map.of(target, stored.revision()), false)
+                .withLineages(Map.of(target, Lineage.importFrom(context.id().name()))));
+        TargetSnapshot now = stored();
+        if (now.revision().equals(result.revisions().getOrDefault(target, stored.revision()))) {
+            confirm(now);
+        }
+    }
+
+    /** Changes that still waited when the observing began were never sent, and so count as superseded. */
+    private void confirm(TargetSnapshot found) throws InterruptedException {
+        Revision revision = found.revision();
+        if (context.sent().isOurs()
+                && !context.sent().confirmed().map(TargetSnapshot::revision).equals(Optional.of(revision))) {
+            context.sent().confirmed(found);
+            var recorder = new ResultRecorder(context, backlog);
+            recorder.add(Stream.of(recorder.result(found.transaction(), revision, TargetResult.Status.APPLIED, "")
+                    .skipping(Skipped.before(revision, List.of(revision)))));
+        }
+        backlog.confirmed(revision);
+        context.report().applied(revision, false);
+    }
+
+    private TargetSnapshot stored() {
+        return context.targets().require(context.id().target()).snapshot();
+    }
+}
