@@ -157,7 +157,9 @@ public final class PeriodicImport {
                     .skipping(Skipped.before(revision, List.of(revision)))));
         }
         backlog.confirmed(revision);
-        context.report().applied(revision, false);
+        if (context.report().isConnected()) {
+            context.report().applied(revision, false);
+        }
     }
 
     private TargetSnapshot stored() {
