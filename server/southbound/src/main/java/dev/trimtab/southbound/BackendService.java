@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.drift.PeriodicImport;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -368,7 +369,8 @@ public final class BackendService {
     public Takeover adoption(Principal principal, TargetId target, boolean takesReset) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         requireBackend(target);
-        List<Checked> all = backends.drift(target);
+        if (backends.isObserved(target)) { return wholeAdoption(principal, target, takesReset); }
+List<Checked> all = backends.drift(target);
         Checked source = all.stream()
                 .max(Comparator.comparing((Checked one) -> one.drift()
                                 .filter(found -> !found.edits().isEmpty())
@@ -521,7 +523,16 @@ public final class BackendService {
         return backends.drives(target);
     }
 
-    private void requireBackend(TargetId target) {
+    /** An observed target takes all that its device has. Only this way accepts that most of it is gone. */
+private Takeover wholeAdoption(Principal principal, TargetId target, boolean takesReset) {
+if (!takesReset) { return importing(principal, target, BackendId.DEFAULT, true, change -> change); }
+Revision present = requireChangeOfAll(principal, target).revision();
+DeviceConfiguration found = backends.read(target, BackendId.DEFAULT);
+if (found.json().equals("{}")) { throw new Failure.FailedPrecondition("the device shows nothing, so its last import is kept").asException(); }
+return new Takeover(List.of(PeriodicImport.replacement(target, found)), Map.of(target, present), "taken over from the backend", "", Map.of(target, Lineage.importFrom(BackendId.DEFAULT)));
+}
+
+private void requireBackend(TargetId target) {
         if (!backends.drives(target)) {
             throw new Failure.FailedPrecondition("target " + target + " has no backend", List.of()).asException();
         }

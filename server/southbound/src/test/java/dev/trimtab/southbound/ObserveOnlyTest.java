@@ -74,16 +74,16 @@ class ObserveOnlyTest {
         awaitImport();
         router.device().reset();
         router.southbound.compare(ROUTER);
-        router.awaitState("not-verified", "shows nothing");
+        router.awaitState("not-verified", "shows nothing"); var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
+var service = new BackendService(router.southbound, reads, router.server.service());
+assertThatThrownBy(() -> service.adoption(TestServer.ADMIN, ROUTER)).hasMessageContaining("shows nothing");
 
         router.device().configure("/net/host", "\"factory\"");
         router.southbound.compare(ROUTER);
         router.awaitState("drifted", "--adopt");
         assertThat(stored().revision().value()).isEqualTo(1);
 
-        var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
-        var adoption = new BackendService(router.southbound, reads, router.server.service())
-                .adoption(TestServer.ADMIN, ROUTER);
+        var adoption = service.adoption(TestServer.ADMIN, ROUTER);
         router.server
                 .service()
                 .commit(new Command(TestServer.ADMIN, adoption.operations()).withLineages(adoption.lineages()));

@@ -1,5 +1,6 @@
 package dev.trimtab.queries.list;
 
+import dev.trimtab.core.read.AnswerSource;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -130,4 +131,14 @@ final class ListServiceTest {
                 .extracting(ListPage::next)
                 .isEqualTo(before.next());
     }
+
+@Test void answerFromADeviceHasTheReadersRights() {
+var stored = new VisibleTarget(reads.read(ADMIN, Action.READ, SWITCH).view(), WITHOUT_SECRETS);
+add("open"); add("secret1");
+var device = AnswerSource.Data.of(server.targets().require(SWITCH).snapshot(), "");
+
+RowQuestion.Result result = new RowQuestion("/port", "speed = 1", "").ask(stored, device);
+
+assertThat(result.rows()).map(RowQuestion.Row::path).containsExactly("/port[name=open]");
+}
 }

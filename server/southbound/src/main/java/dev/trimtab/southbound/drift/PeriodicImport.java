@@ -135,10 +135,9 @@ public final class PeriodicImport {
 
     private synchronized void commit(TargetSnapshot stored, DeviceConfiguration found) throws InterruptedException {
         TargetId target = stored.target();
-        var all = new Operation.Replace(
-                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true));
+        
         CommitResult result = commit.apply(new Command(
-                        AUTHOR, List.of(all), "observed at the device", "", Map.of(target, stored.revision()), false)
+                        AUTHOR, List.of(replacement(target, found)), "observed at the device", "", Map.of(target, stored.revision()), false)
                 .withLineages(Map.of(target, Lineage.importFrom(context.id().name()))));
         TargetSnapshot now = stored();
         if (now.revision().equals(result.revisions().getOrDefault(target, stored.revision()))) {
@@ -146,7 +145,10 @@ public final class PeriodicImport {
         }
     }
 
-    /** Changes that still waited when the observing began were never sent, and so count as superseded. */
+    public static Operation replacement(TargetId target, DeviceConfiguration found) { return new Operation.Replace(
+                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true)); }
+
+/** Changes that still waited when the observing began were never sent, and so count as superseded. */
     private void confirm(TargetSnapshot found) throws InterruptedException {
         Revision revision = found.revision();
         if (context.sent().isOurs()
