@@ -11,7 +11,10 @@ import dev.trimtab.model.Value;
  * in several ways: what fits the model is taken, everything else is a violation and is left out.
  */
 public final class FittingReader {
-    private FittingReader() {}
+    /** The rule of the violation for a value that cannot be decoded. */
+public static final String UNREADABLE = "unreadable";
+
+private FittingReader() {}
 
     /**
      * Reads a value.
@@ -26,4 +29,9 @@ public final class FittingReader {
                 ? JsonReader.readFitting(at, json)
                 : ValueReader.scalar(at, value);
     }
+
+/** The same for a device's configuration. Every violation is kept, and nodes are left out as {@link DeviceAttributes} says. */
+public static Decoded readConfiguration(Instance at, Value value) {
+return value instanceof Value.Json(byte[] json, boolean _) ? JsonReader.readOfDevice(at, json) : ValueReader.scalar(at, value);
+}
 }

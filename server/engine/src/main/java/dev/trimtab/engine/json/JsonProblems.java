@@ -21,7 +21,11 @@ final class JsonProblems {
 
     private final List<Problem> problems = new ArrayList<>();
 
-    boolean isEmpty() {
+    private final int keptMax;
+
+JsonProblems(boolean keepsAll) { keptMax = keepsAll ? Integer.MAX_VALUE : KEPT_MAX; }
+
+boolean isEmpty() {
         return problems.isEmpty();
     }
 
@@ -39,7 +43,7 @@ final class JsonProblems {
     }
 
     private void add(Problem problem) {
-        if (problems.size() < KEPT_MAX) {
+        if (problems.size() < keptMax) {
             problems.add(problem);
         }
     }

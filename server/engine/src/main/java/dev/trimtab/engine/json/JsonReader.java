@@ -1,5 +1,7 @@
 package dev.trimtab.engine.json;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
@@ -92,7 +94,18 @@ public final class JsonReader {
         }
     }
 
-    /** How the value is made of its tokens. */
+    /** See {@link FittingReader#readConfiguration}. */
+static Decoded readOfDevice(Instance at, byte[] json) {
+boolean isDamaged = false;
+try { JsonOctets.check(at.path(), json); } catch (FailureException _) { isDamaged = true; }
+byte[] text = isDamaged ? new String(json, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8) : json;
+try (JsonParser parser = JSON.createParser(text)) {
+parser.enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS.mappedFeature());
+return read(at, parser, JsonNodes.ofDevice(parser, isDamaged)::readFitting);
+} catch (IOException e) { throw new UncheckedIOException("reading from memory", e); }
+}
+
+/** How the value is made of its tokens. */
     @FunctionalInterface
     private interface Reading {
         Decoded of(Instance at) throws IOException;

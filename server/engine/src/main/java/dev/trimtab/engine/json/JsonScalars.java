@@ -24,6 +24,7 @@ final class JsonScalars {
     private final JsonParser parser;
     private final boolean strict;
     private final JsonProblems problems;
+private boolean refusesDamage;
 
     JsonScalars(JsonParser parser, boolean strict, JsonProblems problems) {
         this.parser = parser;
@@ -31,7 +32,10 @@ final class JsonScalars {
         this.problems = problems;
     }
 
-    /** The token as a violation shows it. */
+    /** From now on, a value with U+FFFD or half a surrogate pair does not fit. */
+void refuseDamage() { refusesDamage = true; }
+
+/** The token as a violation shows it. */
     @Nullable String shown() throws IOException {
         return parser.currentToken().isScalarValue() ? parser.getText() : null;
     }
@@ -83,7 +87,11 @@ final class JsonScalars {
             return null;
         }
         String text = form == JsonForm.EMPTY ? "[null]" : parser.getText();
-        if (Mask.isWritten(schema, text)) {
+        if (refusesDamage && text.codePoints().anyMatch(c -> c == 0xFFFD || Character.getType(c) == Character.SURROGATE)) {
+problems.add(place, FittingReader.UNREADABLE, null, "the device sends a byte in it that is no UTF-8");
+return null;
+}
+if (Mask.isWritten(schema, text)) {
             return Mask.KEPT;
         }
         try {

@@ -68,7 +68,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             context.id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
-        add(Streams.concat(released(logged), restored(plan), leftBehind(plan)), all);
+        add(Streams.concat(released(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
             add(
@@ -122,7 +122,14 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 .map(one -> JsonWriter.text(one.instance().schema(), one.node()));
     }
 
-    private Stream<String> released(LoggedChange logged) {
+    /** The nodes with an attribute that the change writes in, or whose ordered list it changes. */
+private Stream<String> attributed(Plan plan) {
+return plan.reads().foreign().stream()
+.filter(node -> plan.reads().attributed().contains(node.path()) && plan.places().stream().anyMatch(place -> Nodes.overlap(place, node.path())))
+.map(node -> "! " + node.path() + ": " + node.message() + "; it keeps the attribute" + (plan.places().contains(Nodes.list(node.path())) && !Nodes.list(node.path()).equals(node.path()) ? ", and entries that move come after it" : ""));
+}
+
+private Stream<String> released(LoggedChange logged) {
         return !logged.isImportAt(context.id()) || !logged.lineage().isUndo()
                 ? Stream.empty()
                 : Stream.of("nothing is deleted on the device, since this undoes an import"

@@ -132,7 +132,7 @@ public final class Additions {
     private boolean isConfigured(Match node) {
         SchemaNode schema = node.instance().schema();
         return Nodes.isValue(schema)
-                ? !Nodes.isDefault(schema, node.node())
+                ? !Nodes.isDefault(schema, node.node()) && !present.isUnfit(node.instance().path())
                 : isExact || !mayBeState(schema) || below(node, true).findAny().isPresent();
     }
 

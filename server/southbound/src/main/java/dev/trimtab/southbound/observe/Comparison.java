@@ -81,7 +81,7 @@ public final class Comparison {
         if (Nodes.isValue(schema)) {
             kept += theirs.isPresent() ? 1 : 0;
             if (theirs.isEmpty()
-                    ? !Nodes.isDefault(schema, ours.node())
+                    ? !Nodes.isDefault(schema, ours.node()) || present.hasAttribute(at.path())
                     : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))) {
                 add(ours, theirs);
             }

@@ -100,13 +100,15 @@ public final class DeviceComparison {
         var additions = new Additions(given.model(), ours, present, backend.readsExactly());
         Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
         List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
-        if (scope == Scope.EXCLUSIVE) {
-            check.addAdditions(others, _ -> true);
+        var hashed = new HashedLeaves(backend.habits(), check.settings);
+if (scope == Scope.EXCLUSIVE) {
+// No import can take a masked password.
+check.addAdditions(others, added -> check.settings.isStrict(added.path()) || !check.isMasked(added, hashed));
         } else {
-            check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), check.settings::isStrict);
+            check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), added -> check.settings.isStrict(added.path()));
         }
         Set<Path> leftovers = check.addLeftovers(comparison, late);
-        leftovers.addAll(check.withoutPasswords(new HashedLeaves(backend.habits(), check.settings)));
+        leftovers.addAll(check.withoutPasswords(hashed));
         check.forgetShown();
         check.edits.removeIf(context::isEnvironment);
         return new Observed.Compared(
@@ -125,7 +127,11 @@ public final class DeviceComparison {
                         && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()));
     }
 
-    private boolean hidesPassword() {
+    private boolean isMasked(Edit edit, HashedLeaves hashed) {
+return hashed.isMasked(PathResolver.logged(given.model(), edit.path()), String.valueOf(edit.before()));
+}
+
+private boolean hidesPassword() {
         return memory.paths(DeviceMemory.Kind.HASHED).stream()
                 .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
     }
@@ -152,11 +158,11 @@ public final class DeviceComparison {
         }
     }
 
-    private void addAdditions(List<Edit.Delete> all, Predicate<Path> isDrift) {
+    private void addAdditions(List<Edit.Delete> all, Predicate<Edit> isDrift) {
         Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
         for (Edit.Delete added : all) {
             if (!differing.contains(added.path())) {
-                (isDrift.test(added.path()) && !added.path().hasWildcard() ? edits : additions).add(added);
+                (isDrift.test(added) && !added.path().hasWildcard() ? edits : additions).add(added);
             }
         }
     }
@@ -190,7 +196,7 @@ public final class DeviceComparison {
                 .filter(edit ->
                         edit.before() != null && hashed.contains(PathResolver.logged(given.model(), edit.path())))
                 .filter(edit -> edit instanceof Edit.Delete
-                        || HashedLeaves.isMask(String.valueOf(edit.before()))
+                        || isMasked(edit, hashed)
                         || !memory.within(edit.path()).isEmpty())
                 .map(Edit::path)
                 .toList();

@@ -1,5 +1,11 @@
 package dev.trimtab.southbound.observe;
 
+import java.util.LinkedHashSet;
+import dev.trimtab.model.Violation;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import dev.trimtab.engine.json.DeviceAttributes;
+import java.util.HashSet;
+import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
@@ -39,9 +45,26 @@ public final class DeviceReads {
 
     private Set<Path> covered = Set.of();
 
-    public DeviceReads(Backend backend) {
+    private final Set<Violation> foreign = new LinkedHashSet<>();
+private final Set<Path> attributed = new HashSet<>();
+
+public DeviceReads(Backend backend) {
         this.backend = backend;
     }
+
+/** What the reads so far have left out. */
+public List<Violation> foreign() { return List.copyOf(foreign); }
+
+/** The nodes that the reads so far have left out because of an attribute. */
+public Set<Path> attributed() { return Collections.unmodifiableSet(attributed); }
+
+/** As {@link PresentTree#of}, and notes what is left out. */
+public PresentTree decode(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
+PresentTree present = PresentTree.of(model, readings, intended);
+foreign.addAll(present.foreign());
+present.foreign().stream().filter(one -> one.rule().equals(DeviceAttributes.RULE)).forEach(one -> attributed.add(one.path()));
+return present;
+}
 
     /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
     public List<Reading> at(Instance node) throws BackendRefusedException, BackendUnavailableException {
@@ -58,7 +81,7 @@ public final class DeviceReads {
                 around = around.parent();
             }
         }
-        return PresentTree.of(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
+        return decode(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
     }
 
     /** The device's configuration at some places, and perhaps more, in one exchange. */
@@ -71,7 +94,7 @@ public final class DeviceReads {
             paths = readable(
                     model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
         }
-        return PresentTree.of(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
+        return decode(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
     }
 
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
@@ -136,12 +159,12 @@ public final class DeviceReads {
         for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
             readings.addAll(read(top));
         }
-        return PresentTree.of(intended.model(), readings, intended.root());
+        return decode(intended.model(), readings, intended.root());
     }
 
     /** All that the device has configured, in one request. */
     public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), read(Path.ROOT), intended.root());
+        return decode(intended.model(), read(Path.ROOT), intended.root());
     }
 
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
@@ -160,13 +183,13 @@ public final class DeviceReads {
     /** Whether the device has something that cannot be decoded, and that may be this node. */
     public boolean isUnreadable(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), at(node), intended.root()).isUnreadable(node.path());
+        return decode(intended.model(), at(node), intended.root()).isUnreadable(node.path());
     }
 
     /** Whether the device has a node. */
     public boolean has(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), at(node), intended.root())
+        return decode(intended.model(), at(node), intended.root())
                 .tree()
                 .readNode(node.id())
                 .isPresent();
@@ -176,7 +199,7 @@ public final class DeviceReads {
     public boolean showsSiblings(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         Path parent = node.path().parent();
-        PresentTree present = PresentTree.of(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
+        PresentTree present = decode(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
         return present.tree().readNode(node.id().coerceParent()).isPresent();
     }
 
@@ -188,7 +211,7 @@ public final class DeviceReads {
         }
         try {
             if (!trees.containsKey(around)) {
-                trees.put(around, PresentTree.of(intended.model(), read(around), intended.root()));
+                trees.put(around, decode(intended.model(), read(around), intended.root()));
             }
             return Optional.ofNullable(trees.get(around));
         } catch (BackendRefusedException e) {

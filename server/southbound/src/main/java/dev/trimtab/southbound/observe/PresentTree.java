@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.observe;
 
+import dev.trimtab.engine.json.DeviceAttributes;
+import java.util.Set;
+import java.util.HashSet;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.FittingReader;
@@ -31,18 +34,33 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
-/**
- * A backend's configuration, decoded with a model.
- *
- * @param tree everything that fits the model
- * @param foreign what does not
- */
-public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
-    private static final String UNREADABLE = "unreadable";
+/** A backend's configuration, decoded with a model. Immutable. */
+public final class PresentTree {
+private static final String UNREADABLE = FittingReader.UNREADABLE;
 
-    public PresentTree {
-        foreign = List.copyOf(foreign);
-    }
+private final DataTreeSnapshot tree;
+private final List<Violation> foreign;
+private final Set<Path> unreadable = new HashSet<>();
+private final Set<Path> attributed = new HashSet<>();
+private final Set<Path> unfit = new HashSet<>();
+
+public PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
+this.tree = tree;
+this.foreign = List.copyOf(foreign);
+for (Violation one : foreign) {
+switch (one.rule()) {
+case UNREADABLE -> unreadable.add(one.path());
+case DeviceAttributes.RULE -> attributed.add(one.path());
+default -> unfit.add(one.path());
+}
+}
+}
+
+/** Everything that fits the model. */
+public DataTreeSnapshot tree() { return tree; }
+
+/** What is left out of the tree, each with the reason. */
+public List<Violation> foreign() { return foreign; }
 
     /**
      * Builds the tree from a backend's readings.
@@ -55,13 +73,14 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
         for (Reading reading : readings) {
             try {
                 Path path = CanonicalPaths.of(model, reading.path(), intended);
-                Decoded decoded = FittingReader.read(model, path, reading.value());
-                foreign.addAll(decoded.violations());
+                Instance at = PathResolver.logged(model, path);
+Decoded decoded = FittingReader.readConfiguration(at, reading.value());
+decoded.violations().forEach(one -> foreign.add(new Violation(CanonicalPaths.of(model, one.path(), intended), one.rule(), one.value(), one.message(), one.appTag())));
                 reading.unreadable()
                         .forEach((node, reason) -> foreign.add(
                                 new Violation(spelled(model, node, intended), UNREADABLE, null, reason, null)));
                 if (decoded.node() != null) {
-                    Instance at = PathResolver.resolve(model, path);
+                    
                     NormalizedNode node = at.schema().isKey()
                             ? ImmutableNodes.leafNode(at.schema().id(), keyOf(at))
                             : CanonicalValues.of(at, decoded.node(), intended);
@@ -71,13 +90,15 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
                 foreign.add(unknown(model, reading.path(), e));
             }
         }
-        return new PresentTree(
+        // Other readings may have brought what is below such a node.
+foreign.stream().filter(one -> one.rule().equals(DeviceAttributes.RULE)).flatMap(one -> Nodes.instance(model, one.path()).stream()).forEach(at -> TreeEdits.delete(draft, at));
+return new PresentTree(
                 TreeEdits.after(draft.finish()), foreign.stream().distinct().toList());
     }
 
     private static Path spelled(LoadedModel model, Path node, @Nullable NormalizedNode intended) {
         return Nodes.isKnown(model, node)
-                ? PathResolver.resolve(model, CanonicalPaths.of(model, node, intended))
+                ? PathResolver.logged(model, CanonicalPaths.of(model, node, intended))
                         .path()
                 : node;
     }
@@ -105,28 +126,23 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
         return new Violation(path, "unknown-element", null, reason, null);
     }
 
-    /** Whether the device has a value at or above a node that could not be decoded. */
-    public boolean isUnreadable(Path node) {
-        return foreign.stream()
-                .anyMatch(one -> one.rule().equals(UNREADABLE)
-                        ? Nodes.isWithin(node, one.path())
-                        : hasUnfitKey(node, one.path()));
-    }
+    /** Whether the device has something at or above a node that could not be decoded, or that has an attribute. */
+public boolean isUnreadable(Path node) {
+return Nodes.isWithin(node, unreadable) || hasAttribute(node) || hasUnfitKey(node);
+}
 
-    /** An entry whose key does not fit is reported at its list, and may be any of ours. */
-    private static boolean hasUnfitKey(Path node, Path unfit) {
-        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
-                .filter(entry -> !entry.elements().getLast().keys().isEmpty())
-                .anyMatch(entry -> unfit.equals(Nodes.list(entry))
-                        || entry.elements().getLast().keys().keySet().stream()
-                                .anyMatch(key -> unfit.equals(Nodes.list(entry).child(key))));
-    }
+/** Whether a node is left out because of an attribute at or above it, such as Junos' {@code inactive}. */
+public boolean hasAttribute(Path node) { return Nodes.isWithin(node, attributed); }
 
-    /** Whether the device has a value at a node that its type does not take. */
-    public boolean isUnfit(Path node) {
-        return foreign.stream()
-                .anyMatch(one -> !one.rule().equals(UNREADABLE) && one.path().equals(node));
-    }
+/** An entry whose key does not fit is reported at its list, and may be any of ours. */
+private boolean hasUnfitKey(Path node) {
+return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+.filter(entry -> !entry.elements().getLast().keys().isEmpty())
+.anyMatch(entry -> unfit.contains(Nodes.list(entry)) || entry.elements().getLast().keys().keySet().stream().map(Nodes.list(entry)::child).anyMatch(key -> unfit.contains(key) || unreadable.contains(key)));
+}
+
+/** Whether the device has a value at a node that its type does not take. */
+public boolean isUnfit(Path node) { return unfit.contains(node); }
 
     /**
      * Whether the device shows a node as configuration. In OpenConfig's lists an entry without {@code config} is only state.
@@ -153,7 +169,7 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
 
     /** False if it has something, and none of it fits the model. It has then lost our configuration, or uses another model. */
     public boolean isUnderstood() {
-        return !isEmpty() || foreign.isEmpty();
+        return !isEmpty() || foreign.isEmpty() || !attributed.isEmpty();
     }
 
     private boolean isEmpty() {

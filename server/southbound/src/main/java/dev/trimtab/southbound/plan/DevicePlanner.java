@@ -74,24 +74,28 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
 
         var options =
                 new ChangePlanner.Options(goal.waiting().whole(), restoration.orders(), writesOldValues, unwanted);
-        return operations(restoration, claims, options, reads)
+        return operations(restoration, claims, options, reads, optional)
                 .correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
     }
 
-    /** A replacement of everything in several parts would empty the device meanwhile. It is sent as deletes and updates. */
-    private Plan operations(Restoration restoration, Claims claims, ChangePlanner.Options options, DeviceReads reads)
+    /** A replacement of everything in several parts would empty the device meanwhile. It is sent as deletes and updates, and so is one that would destroy {@link SkippedNodes}. */
+    private Plan operations(Restoration restoration, Claims claims, ChangePlanner.Options options, DeviceReads reads, OptionalReads optional)
             throws BackendRefusedException, BackendUnavailableException {
         var planner = new ChangePlanner(context, term);
+var skipped = new SkippedNodes(context, backend, reads);
         if (context.connection().exclusive()) {
             Plan plan = planner.exclusive(restoration, reads);
-            if (!restoration.route().isWhole()) {
+            boolean isSafe = !skipped.areIn(plan, optional);
+if (isSafe && !restoration.route().isWhole()) {
                 return plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to()));
             }
-            if (parts(plan).size() == 1) {
+            if (isSafe && parts(plan).size() == 1) {
                 return plan;
             }
         }
-        return planner.shared(restoration, claims, options, reads);
+        Plan shared = planner.shared(restoration, claims, options, reads);
+skipped.requireKept(shared);
+return shared;
     }
 
     /** The Sets that a plan is sent as. */

@@ -34,13 +34,13 @@ final class ForeignConfig {
             throws BackendUnavailableException {
         PresentTree present;
         try {
-            present = PresentTree.of(before.model(), device.at(entry), before.root());
+            present = device.decode(before.model(), device.at(entry), before.root());
         } catch (BackendRefusedException e) {
             return _ -> true;
         }
-        boolean isUnderstood = present.foreign().stream()
+        boolean isUnderstood = present.foreign().stream().filter(node -> !present.hasAttribute(node.path()) || Nodes.overlap(node.path(), entry.path()))
                 .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
-                        || isOurLeaf(before, node.path()));
+                        || (isOurLeaf(before, node.path()) && !present.hasAttribute(node.path())));
         if (!isUnderstood || !present.configures(entry, device.areExact())) {
             return _ -> true;
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.engine.json.JsonWriter;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
@@ -103,7 +105,7 @@ final class ListOnDevice {
     private void requireKnown(Path entry) throws BackendRefusedException {
         for (Violation unknown : present.foreign()) {
             if (entry.contains(unknown.path())) {
-                throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
+                throw cannotMove(list, present.hasAttribute(unknown.path()) ? "its entries have an attribute at " + unknown.path() : "the model does not know " + unknown.path() + " in its entries");
             }
         }
     }
@@ -122,8 +124,8 @@ final class ListOnDevice {
         return updates;
     }
 
-    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates) {
-        Instance at = node.instance();
+    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates) throws BackendRefusedException {
+Instance at = node.instance();
         SchemaNode schema = at.schema();
         if (!schema.config() || unwanted.contains(at.path())) {
             return;
@@ -132,10 +134,12 @@ final class ListOnDevice {
         boolean holdsOthers =
                 node.node() instanceof DataContainerNode && (isOurs || !(at.isEntry() || schema.presence()));
         if (holdsOthers) {
-            PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())
-                    .forEach(child -> collect(child, ours, unwanted, updates));
+            for (Match child : PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())) { collect(child, ours, unwanted, updates); }
         } else if (!isOurs && !Nodes.isDefault(schema, node.node())) {
-            updates.add(Updates.of(at, node.node()));
+            if (schema.isSecret() && HashedLeaves.isMask(schema, JsonWriter.text(schema, node.node()))) {
+throw cannotMove(list, "the device shows only a mask at " + at.path());
+}
+updates.add(Updates.of(at, node.node()));
         }
     }
 }

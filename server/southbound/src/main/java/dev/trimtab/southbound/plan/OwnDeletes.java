@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
@@ -149,6 +150,11 @@ public final class OwnDeletes {
         if (path.hasWildcard()) {
             return; // a key whose value is "*" would name every entry
         }
+if (Nodes.isWithin(path, device.attributed())) {
+// An undo could not bring the attribute back.
+if (!ChangedPaths.isWithin(path, leftBehind.keySet())) { leftBehind.put(path, LeftBehind.NOT_SHOWN); }
+return;
+}
         if (Nodes.isValue(at.schema())) {
             boolean isNeeded = others != null
                     && at.schema().mandatory()

@@ -137,7 +137,7 @@ record DeviceValues(DevicePaths paths) {
             for (Notification notification : notifications) {
                 for (Update update : notification.getUpdateList()) {
                     Path path = paths.decode(notification.getPrefix(), update.getPath(), asked);
-                    readings.add(new Reading(path, unwrapped(path, GnmiValues.decode(update.getVal()))));
+                    readings.add(reading(path, update));
                 }
             }
         } catch (CodecException | UncheckedIOException e) {
@@ -146,7 +146,17 @@ record DeviceValues(DevicePaths paths) {
         return readings;
     }
 
-    /** Such devices do not wrap what they stream. */
+    /** A leaf whose value cannot be decoded is named, and does not spoil the others. */
+private Reading reading(Path path, Update update) throws CodecException {
+try {
+return new Reading(path, unwrapped(path, GnmiValues.decode(update.getVal())));
+} catch (CodecException e) {
+if (paths.schema(path).filter(node -> node.children().isEmpty()).isEmpty()) { throw e; }
+return new Reading(Path.ROOT, new Value.Json(bytes(JSON.createObjectNode()), true), Map.of(path, String.valueOf(e.getMessage())));
+}
+}
+
+/** Such devices do not wrap what they stream. */
     private Value unwrapped(Path path, Value value) {
         if (!paths.profile().wrapsValues()
                 || path.isRoot()

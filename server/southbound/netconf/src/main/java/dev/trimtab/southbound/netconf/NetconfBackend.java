@@ -135,7 +135,9 @@ final class NetconfBackend implements Backend {
         try {
             var filter = new SubtreeFilter(xml.root());
             places.forEach(filter::add);
-            return readings(xml.read(connection.reader().running(filter.xml(xml))), at);
+            DataNode tree = xml.read(connection.reader().running(filter.xml(xml)));
+// The value at a path would lack the attributes above it.
+return readings(tree, at.isRoot() || tree.hasAttributes() ? Path.ROOT : at);
         } catch (RpcException | UnwritableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -113,7 +113,7 @@ record EditWriter(XmlData codec, EditStyle style) {
         if (moved.hasUnknownBelow()) {
             throw new UnwritableException(
                     moved.schema().path(),
-                    "an entry that has to move has nodes that the model does not know, or that cannot be read");
+                    "an entry that has to move has nodes that the model does not know, that cannot be read, or that have attributes");
         }
     }
 

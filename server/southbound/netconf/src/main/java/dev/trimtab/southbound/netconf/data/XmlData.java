@@ -50,13 +50,12 @@ public final class XmlData {
             } else if (DataNode.hasValue(child) && element.everything().anyMatch(XmlElement::isDamaged)) {
                 node.add(DataNode.unreadable(child, element.text()));
             } else {
-                node.add(
-                        switch (child.kind()) {
+                node.add((switch (child.kind()) {
                             case ROOT, CONTAINER, LIST -> read(child, element.children());
                             case LEAF, LEAF_LIST -> values.read(child, element.text(), element.scope());
                             case ANYDATA ->
                                 new DataNode(child, withoutSchema(element).toString());
-                        });
+}).with(element.attributes()));
             }
         }
         return node;

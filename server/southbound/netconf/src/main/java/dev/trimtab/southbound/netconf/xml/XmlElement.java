@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text empty if it has children
  * @param isDamaged whether the text has U+FFFD in place of something that is no character of XML
+ * @param attributes by their names as written, with any prefix
  */
 public record XmlElement(
-        String namespace, String name, String text, boolean isDamaged, List<XmlElement> children, Scope scope) {
+        String namespace, String name, String text, boolean isDamaged, List<XmlElement> children, Scope scope, Map<String, String> attributes) {
     /** The namespaces that an element declares, by their prefixes. */
     public record Scope(
             Map<String, String> declared, @Nullable Scope outer) {
@@ -44,10 +45,10 @@ public record XmlElement(
 
     /** The same with another namespace and other children. */
     public XmlElement with(String otherNamespace, List<XmlElement> otherChildren) {
-        return new XmlElement(otherNamespace, name, text, isDamaged, otherChildren, scope);
+        return new XmlElement(otherNamespace, name, text, isDamaged, otherChildren, scope, attributes);
     }
 
-    /** The same, with damaged texts taken as they are. */
+    /** The same, with damaged texts taken as they are, and without attributes. */
     public XmlElement asShown() {
         return new XmlElement(
                 namespace,
@@ -55,7 +56,7 @@ public record XmlElement(
                 text,
                 false,
                 children.stream().map(XmlElement::asShown).toList(),
-                scope);
+                scope, Map.of());
     }
 
     /** The first of some elements, with the children of all. */

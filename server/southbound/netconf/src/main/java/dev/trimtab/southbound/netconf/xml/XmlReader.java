@@ -69,12 +69,13 @@ public final class XmlReader {
         if (depth > DEPTH_MAX) {
             throw new IOException("the reply is too deep: more than " + DEPTH_MAX + " levels");
         }
-        elements += 1 + in.getNamespaceCount();
+        elements += 1 + in.getNamespaceCount() + in.getAttributeCount();
         if (elements > elementsMax) {
             throw new IOException("the reply is too large: more than " + elementsMax + " elements");
         }
         XmlElement.Scope scope = scope(outer);
         var name = in.getName();
+Map<String, String> attributes = attributes();
         var text = new StringBuilder();
         List<XmlElement> children = new ArrayList<>();
         while (in.next() != XMLStreamConstants.END_ELEMENT) {
@@ -90,9 +91,16 @@ public final class XmlReader {
                 name.getLocalPart(),
                 content.replace(XmlDecoder.DAMAGE, '\uFFFD'),
                 content.indexOf(XmlDecoder.DAMAGE) >= 0,
-                List.copyOf(children),
-                scope);
-    }
+                List.copyOf(children), scope, attributes); }
+
+private Map<String, String> attributes() {
+Map<String, String> attributes = new HashMap<>();
+for (int i = 0; i < in.getAttributeCount(); i++) {
+String prefix = in.getAttributeName(i).getPrefix();
+attributes.put((prefix.isEmpty() ? "" : prefix + ":") + in.getAttributeLocalName(i), in.getAttributeValue(i));
+}
+return Map.copyOf(attributes);
+}
 
     private XmlElement.Scope scope(XmlElement.Scope outer) {
         Map<String, String> declared = new HashMap<>();
