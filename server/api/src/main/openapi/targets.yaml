@@ -164,6 +164,7 @@ paths:
       summary: Preview the import of a backend's configuration
       parameters:
         - &import-backend {name: backend, in: query, description: Which of the target's backends; needed where it has several., schema: {type: string, maxLength: 63}}
+        - &import-paths {name: paths, in: query, description: 'Imports only these paths of a device, separated by commas. At most 100, without wildcards.', schema: {type: string}}
       responses:
         <<: *read-one
         '200':
@@ -175,11 +176,13 @@ paths:
                 type: object
                 required: [configuration, foreign]
                 properties:
-                  configuration: {type: object, description: What would become the configuration., additionalProperties: true}
+                  configuration: {type: object, description: What would become the configuration at the chosen paths., additionalProperties: true}
+                  refusal: {type: string, description: Why the import would be refused.}
+                  warnings: {type: array, items: {type: string}}
                   deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend does not have them.', items: {type: string}}
                   foreign:
                     type: array
-                    description: 'What does not fit the model: nodes that it does not have, and entries that lack something mandatory. It stays on the backend.'
+                    description: 'What is skipped: nodes that the model lacks, values of a wrong type, masks, and nodes with an attribute. It stays on the backend.'
                     items:
                       title: ForeignNode
                       type: object
@@ -193,7 +196,7 @@ paths:
       operationId: importConfiguration
       x-right: guarded-change
       tags: [targets]
-      summary: Import a backend's whole configuration
+      summary: Import a backend's configuration
       parameters:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -204,6 +207,7 @@ paths:
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - *import-backend
+        - *import-paths
       responses: *write
   /api/v1/targets/{target}/import/progress:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -283,6 +287,7 @@ paths:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
         - *import-backend
+        - *import-paths
       responses: *backend-outcomes
   /api/v1/targets/{target}/url:
     parameters: [{$ref: '#/components/parameters/target'}]

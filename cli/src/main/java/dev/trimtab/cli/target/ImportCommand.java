@@ -1,5 +1,7 @@
 package dev.trimtab.cli.target;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
@@ -82,7 +84,10 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, if the target has several")
     private String backend = "";
 
-    @Option(names = "--dry-run", description = "only shows what would be imported")
+    @Option(names = "--path", paramLabel = "PATH", description = "imports only this path, such as /system/ntp; can be repeated")
+private List<String> paths = new ArrayList<>();
+
+@Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
     @Mixin
@@ -115,7 +120,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         try (ApiClient api = server.connect()) {
             if (selector.isGiven()) {
-                var call = Call.of(TargetsApi.IMPORT_SELECTED)
+                var call = Call.of(TargetsApi.IMPORT_SELECTED).query("paths", chosenPaths())
                         .filter("backend", backend)
                         .filter("dry-run", dryRun ? "true" : "");
                 return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
@@ -134,11 +139,13 @@ public final class ImportCommand implements Callable<Integer> {
                         preview,
                         () -> new Lines()
                                 .addEach("{}", configuration)
-                                .addAll(left(found))
+                                .addAll(left(found)).addEach("warning: {}", found.warningsOrEmpty())
                                 .toList());
-                return ExitCode.OK;
+                String refusal = found.refusalOr("");
+if (!refusal.isEmpty()) { terminal.err().println(Plain.line("the import would be refused: {}", refusal)); }
+return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
             }
-            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
+            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target).query("paths", chosenPaths())
                     .filter("backend", backend)
                     .longerBy(UNLIMITED);
             JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
@@ -192,7 +199,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private TargetSettingsDto settings() {
+    private @Nullable String chosenPaths() { return paths.isEmpty() ? null : String.join(",", paths); }
+
+private TargetSettingsDto settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
@@ -227,7 +236,7 @@ public final class ImportCommand implements Callable<Integer> {
     private JsonNode preview(ApiClient api) throws InterruptedException {
         for (int i = 1; ; i++) {
             try {
-                return Call.of(TargetsApi.PREVIEW_IMPORT, target)
+                return Call.of(TargetsApi.PREVIEW_IMPORT, target).query("paths", chosenPaths())
                         .filter("backend", backend)
                         .longerBy(UNLIMITED)
                         .json(api);

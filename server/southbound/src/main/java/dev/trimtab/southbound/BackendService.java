@@ -1,5 +1,9 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.engine.schema.Instance;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -400,22 +404,27 @@ public final class BackendService {
      *
      * @param json the configuration, with secrets masked as everywhere
      * @param deleted the configured nodes that the backend does not have
-     */
-    public record ImportPreview(String json, List<Violation> foreign, List<Path> deleted) {}
+ * @param notices of its dry run, with the rules that the configuration then breaks
+ * @param refusal why the import would be refused; empty if it would not
+ */
+public record ImportPreview(String json, List<Violation> foreign, List<Path> deleted, Notices notices, String refusal) {}
 
     /** For those who may read and change all of the target: no reader's rules have judged what a backend has. */
-    public ImportPreview previewImport(Principal principal, TargetId target, String backend) {
+    public ImportPreview previewImport(Principal principal, TargetId target, String backend, List<Path> paths) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
         if (!visible.isWhole()) {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
-        DeviceConfiguration found = read(visible, backend);
-        return new ImportPreview(
-                found.seen(visible.model(), visible.visibility()),
-                found.foreign().stream()
-                        .map(one -> masked(visible.model().root(), one))
-                        .toList(),
-                deleted(found, visible));
+        ImportPlan plan = plan(visible, backend, paths);
+Takeover change = takeover(plan, visible, backend);
+Notices notices = Notices.NONE;
+String refusal = "";
+try {
+CommitResult tried = transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
+notices = tried.notices();
+tried.requireNoDenialBut(Check.LOCK);
+} catch (FailureException e) { refusal = e.failure().message(); }
+return new ImportPreview(plan.seen(visible.model(), visible.visibility()), plan.taken().foreign().stream().map(one -> masked(visible.model().root(), one)).toList(), deleted(plan, visible), plan.empty().isEmpty() ? notices : notices.withWarning(nothingAt(plan)), refusal);
     }
 
     private static Violation masked(SchemaNode root, Violation foreign) {
@@ -436,29 +445,18 @@ public final class BackendService {
      */
     public <T> T importing(
             Principal principal, TargetId target, String backend, boolean isDryRun, Function<Takeover, T> commit) {
-        VisibleTarget visible = requireChangeOfAll(principal, target);
-        DeviceConfiguration found = read(visible, backend);
-        List<Path> deleted = deleted(found, visible);
-        var value = new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true);
+return importing(principal, target, backend, List.of(), isDryRun, commit);
+}
 
-        var change = new Takeover(
-                List.of(new Operation.Replace(target, Path.ROOT, value)),
-                Map.of(target, Objects.requireNonNullElse(found.basis(), visible.revision())),
-                "imported from the backend",
-                joined(
-                        found.foreign().isEmpty()
-                                ? ""
-                                : "nodes that do not fit the model stay on the backend: "
-                                        + found.foreign().size(),
-                        deleted.isEmpty()
-                                ? ""
-                                : "deleted from the configuration, since the backend does not have it: "
-                                        + StateReport.listed(deleted)),
-                Map.of(target, Lineage.importFrom(backends.named(target, backend))));
-        if (isDryRun) {
+/** The same for some paths, or without any for everything. The configuration elsewhere stays as it is. */
+public <T> T importing(Principal principal, TargetId target, String backend, List<Path> paths, boolean isDryRun, Function<Takeover, T> commit) {
+VisibleTarget visible = requireChangeOfAll(principal, target);
+ImportPlan plan = plan(visible, backend, paths);
+Takeover change = takeover(plan, visible, backend);
+if (isDryRun) {
             return commit.apply(change);
         }
-        backends.prepareImport(target, backend, found.json());
+        backends.prepareImport(target, backend, plan.taken().json());
         T result;
         try {
             result = commit.apply(change);
@@ -478,26 +476,35 @@ public final class BackendService {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
-    /** What an import deletes from the configuration. It is refused if that is most of it. */
-    private static List<Path> deleted(DeviceConfiguration found, VisibleTarget target) {
-        TargetSnapshot present = target.view().snapshot();
-        List<Match> deleted = found.deleted(present);
-        if (2 * deleted.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(present.root())) {
-            throw new Failure.FailedPrecondition(
-                            "the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift "
-                                    + present.target() + "' lists it; --correct sends it again, and --adopt deletes it")
-                    .asException();
-        }
-        return deleted.stream()
+    private Takeover takeover(ImportPlan plan, VisibleTarget visible, String backend) {
+TargetId target = visible.view().snapshot().target();
+List<Path> deleted = deleted(plan, visible);
+int skipped = plan.taken().foreign().size();
+String remark = joined(skipped == 0 ? "" : "nodes that do not fit the model stay on the backend: " + skipped,
+deleted.isEmpty() ? "" : "deleted from the configuration, since the backend does not have it: " + StateReport.listed(deleted));
+return new Takeover(plan.operations(), Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())), "imported from the backend", joined(remark, visible.isWhole() ? nothingAt(plan) : ""), Map.of(target, Lineage.importFrom(backends.named(target, backend))));
+}
+
+private static String nothingAt(ImportPlan plan) {
+return plan.empty().isEmpty() ? "" : "the backend has nothing to import at " + StateReport.listed(plan.empty());
+}
+
+private static List<Path> deleted(ImportPlan plan, VisibleTarget target) {
+return plan.deleted().stream()
                 .map(node -> node.instance().path())
                 .filter(target.visibility()::visible)
                 .toList();
     }
 
-    private DeviceConfiguration read(VisibleTarget target, String backend) {
-        TargetSnapshot present = target.view().snapshot();
-        return backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present);
-    }
+    private ImportPlan plan(VisibleTarget target, String backend, List<Path> paths) {
+TargetSnapshot present = target.view().snapshot();
+List<Instance> places = ImportPlan.places(present, paths);
+if (places.stream().anyMatch(at -> SecretKeys.areIn(present.model().root(), at.path()))) {
+// The answer would tell whether a guess is right.
+throw new Failure.Malformed(Path.ROOT, "a path has a secret key; import the whole list").asException();
+}
+return ImportPlan.of(backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present), present, places);
+}
 
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */
     public String importProgress(Principal principal, TargetId target, String backend) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -164,15 +165,14 @@ final class ConfiguredRouter implements AutoCloseable {
         return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
     }
 
-    CommitResult importAll() {
-        var service = new BackendService(
-                southbound,
-                new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING),
-                server.service());
-        return delivered(service.importing(
-                TestServer.ADMIN,
-                ROUTER,
-                "",
+    BackendService service() {
+return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING), server.service());
+}
+
+CommitResult importAll() { return importOnly("/"); }
+
+CommitResult importOnly(String... paths) {
+        return delivered(service().importing(TestServer.ADMIN, ROUTER, "", Stream.of(paths).map(Path::parse).toList(),
                 false,
                 change -> server.service()
                         .commit(new Command(TestServer.ADMIN, change.operations()).withLineages(change.lineages()))));

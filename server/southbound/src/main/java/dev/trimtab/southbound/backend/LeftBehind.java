@@ -5,7 +5,8 @@ public enum LeftBehind {
     SHARED("still on the device, which has or may have configuration of others in it"),
     NOT_SHOWN("may still be on the device, which does not show it"),
     UNRESTORED("left as it is on the device, since its earlier value is unknown or was refused"),
-    KEPT("still on the device, although it confirmed the delete");
+    ATTRIBUTE("left as it is on the device, where it is deactivated or has another attribute"),
+KEPT("still on the device, although it confirmed the delete");
 
     private final String words;
 

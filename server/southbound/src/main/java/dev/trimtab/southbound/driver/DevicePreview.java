@@ -126,7 +126,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
 private Stream<String> attributed(Plan plan) {
 return plan.reads().foreign().stream()
 .filter(node -> plan.reads().attributed().contains(node.path()) && plan.places().stream().anyMatch(place -> Nodes.overlap(place, node.path())))
-.map(node -> "! " + node.path() + ": " + node.message() + "; it keeps the attribute" + (plan.places().contains(Nodes.list(node.path())) && !Nodes.list(node.path()).equals(node.path()) ? ", and entries that move come after it" : ""));
+.map(node -> "! " + node.path() + ": " + node.message() + "; it is left as it is" + (plan.places().contains(Nodes.list(node.path())) && !Nodes.list(node.path()).equals(node.path()) ? ", and entries that move come after it" : ""));
 }
 
 private Stream<String> released(LoggedChange logged) {

@@ -69,7 +69,7 @@ public final class DiscoveryFilter {
                     present.served().validator().validateAll(configuration).violations());
             if (offenders.isEmpty()) {
                 return new DeviceConfiguration(
-                        JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision());
+                        JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision(), false);
             }
             configuration = without(configuration, offenders);
         }

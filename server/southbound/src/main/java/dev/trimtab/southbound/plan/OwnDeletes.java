@@ -152,7 +152,7 @@ public final class OwnDeletes {
         }
 if (Nodes.isWithin(path, device.attributed())) {
 // An undo could not bring the attribute back.
-if (!ChangedPaths.isWithin(path, leftBehind.keySet())) { leftBehind.put(path, LeftBehind.NOT_SHOWN); }
+if (!ChangedPaths.isWithin(path, leftBehind.keySet())) { leftBehind.put(path, LeftBehind.ATTRIBUTE); }
 return;
 }
         if (Nodes.isValue(at.schema())) {

@@ -103,7 +103,7 @@ public final class SharedDeviceDiff {
         var leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
         this.intended = leafLists.addTo(intended, places);
-        this.unwritten = hasFrom ? this.intended : withoutAttributed(Nodes.edited(this.intended, hashed(basis.memory())));
+        this.unwritten = withoutAttributed(hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())));
         this.cleared = prior.unwanted();
         if (!hasFrom) {
             unwanted.addAll(unwanted(basis));

@@ -40,15 +40,14 @@ return context.memory().knows(DeviceMemory.Kind.ADDED, node.path(), node.value()
 || plan.from().stream().anyMatch(one -> Nodes.instance(one.model(), node.path()).filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF || !Nodes.isKnown(plan.to().model(), node.path())).flatMap(at -> one.read(at.id())).isPresent());
 }
 
-/** Refuses a plan that changes a leaf-list with such a value, or a leaf with an attribute. */
+/** Refuses a plan that changes a leaf-list with a value that cannot be read. It is written as a whole. */
 void requireKept(Plan plan) throws BackendRefusedException {
 TargetSnapshot to = plan.to();
 for (Violation node : reads.foreign()) {
-Instance at = Nodes.instance(to.model(), node.path()).orElse(null);
-if (at == null || !at.schema().config() || to.read(at.id()).isEmpty()) { continue; }
-boolean isLost = reads.attributed().contains(node.path()) ? Nodes.isValue(at.schema()) : at.schema().kind() == SchemaNode.Kind.LEAF_LIST && !node.rule().equals("leaf-list");
-if (isLost && plan.from().stream().noneMatch(one -> ChangedNodes.agree(one, to, at))) {
-throw new BackendRefusedException(node.path() + " cannot be changed, since no undo could restore what the device has there: " + node.message() + ". Change that on the device first");
+boolean isLost = !node.rule().equals("leaf-list") && !reads.attributed().contains(node.path()) && Nodes.instance(to.model(), node.path())
+.filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF_LIST && to.read(at.id()).isPresent() && plan.from().stream().noneMatch(one -> ChangedNodes.agree(one, to, at))).isPresent();
+if (isLost) {
+throw new BackendRefusedException(node.path() + " cannot be changed: the device has a value in it that does not fit the model, and no undo could restore that. Remove it on the device first");
 }
 }
 }

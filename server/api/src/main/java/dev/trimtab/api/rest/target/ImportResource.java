@@ -1,5 +1,9 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.api.rest.http.Query;
+import java.util.List;
+import java.util.regex.Pattern;
+import dev.trimtab.engine.failure.Failure;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
@@ -17,14 +21,17 @@ import java.util.Objects;
 
 /** Imports a backend's configuration into its target: {@code /api/v1/targets/{target}/import}. */
 public record ImportResource(BackendService backends, Changes changes) {
+/** A comma inside a key does not end a path. */
+private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*+]|[^,])++");
+
     public ImportPreviewDto preview(Call<?> call) {
-        BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call));
+        BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call), paths(call));
         return new ImportPreviewDto(
                         Objects.requireNonNull(raw(found.json())),
                         each(
                                 found.foreign(),
                                 one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())))
-                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)));
+                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString))).withWarnings(Dtos.nullIfEmpty(found.notices().warnings())).withRefusal(found.refusal().isEmpty() ? null : found.refusal());
     }
 
     public ImportProgressDto progress(Call<?> call) {
@@ -36,13 +43,19 @@ public record ImportResource(BackendService backends, Changes changes) {
         CommitResult result = backends.importing(
                 call.principal(),
                 call.target(),
-                backend(call),
-                options.dryRun(),
+                backend(call), paths(call), options.dryRun(),
                 change -> changes.takeOver(call.principal(), change, options));
         changes.answerWithTransaction(call, result, options);
     }
 
-    private static String backend(Call<?> call) {
+    /** An empty parameter is refused, since it would import everything. */
+static List<Path> paths(Call<?> call) {
+List<Path> paths = PATH.matcher(call.query().text("paths", "/")).results().map(one -> one.group().strip()).filter(text -> !text.isEmpty()).map(text -> Query.path("paths", text)).toList();
+if (paths.isEmpty()) { throw new Failure.Malformed(Path.ROOT, "the parameter paths names no path").asException(); }
+return paths;
+}
+
+private static String backend(Call<?> call) {
         return call.query().text("backend", "");
     }
 }

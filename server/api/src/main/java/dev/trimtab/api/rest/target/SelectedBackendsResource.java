@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Problems;
@@ -70,6 +71,7 @@ public record SelectedBackendsResource(
         Principal principal = call.principal();
         WriteOptions options = changes.options(call);
         String backend = call.query().text("backend", "");
+List<Path> paths = ImportResource.paths(call);
         return page(
                 call,
                 true,
@@ -77,8 +79,7 @@ public record SelectedBackendsResource(
                 target -> backends.importing(
                         principal,
                         target,
-                        backend,
-                        options.dryRun(),
+                        backend, paths, options.dryRun(),
                         change -> commit(principal, target, change, options)));
     }
 

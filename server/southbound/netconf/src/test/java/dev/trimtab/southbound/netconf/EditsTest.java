@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf;
 
+import dev.trimtab.southbound.observe.PresentTree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,7 +27,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EditsTest {
-    static final XmlData CODEC = new XmlData(LoadedModel.load(
+    private static final LoadedModel MODEL = LoadedModel.load(
             new ModelDescription(new ModelId("m", "1.0.0"), "", List.of(new YangSource("m.yang", """
             module m {
               yang-version 1.1; namespace urn:m; prefix own;
@@ -44,7 +45,8 @@ class EditsTest {
                 leaf id { type identityref { base kind; } }
                 action reset { input { leaf why { type string; } } output { leaf count { type uint8; } } }
               }
-            }""", true)))));
+            }""", true))));
+static final XmlData CODEC = new XmlData(MODEL);
     private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
 
     static BackendChange update(String path, String json) {
@@ -151,6 +153,17 @@ class EditsTest {
     }
 
     @Test
+void deactivatedNodesAreNamedAndNeverMoved() throws IOException {
+String xml = "<name xmlns:j='urn:j' j:changed-seconds='1'>r1</name><rule inactive='inactive'><id>a</id></rule><rule><id>b</id></rule><hop>x</hop><hop odd='1'>y</hop>";
+
+PresentTree present = PresentTree.of(MODEL, NetconfBackend.readings(CODEC.read(data(xml)), Path.ROOT), null);
+
+assertThat(present.foreign()).map(one -> one.path() + " " + one.rule()).containsExactly("/rule[id=a] attribute", "/hop attribute");
+var move = new BackendChange(1, List.of(Path.parse("/rule[id=a]")), List.of(), update("/rule[id=a]", "{}").updates());
+assertThatThrownBy(() -> edits(move, xml)).hasMessageContaining("attributes");
+}
+
+@Test
     void undeclaredPrefixesUnfitValuesAndUnknownNodesAreRead() throws IOException {
         DataNode tree = CODEC.read(data(
                 "<port xmlns='urn:m'><id> own:red </id><speed>fast</speed><speed xmlns='urn:other'>1</speed></port>"));
