@@ -488,7 +488,8 @@ List<Path> deleted = deleted(plan, visible);
 int skipped = plan.taken().foreign().size();
 String remark = joined(skipped == 0 ? "" : "nodes that do not fit the model stay on the backend: " + skipped,
 deleted.isEmpty() ? "" : "deleted from the configuration, since the backend does not have it: " + StateReport.listed(deleted));
-return new Takeover(plan.operations(), Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())), "imported from the backend", joined(remark, visible.isWhole() ? nothingAt(plan) : ""), Map.of(target, Lineage.importFrom(backends.named(target, backend))));
+// Only another import can have changed an observed target meanwhile.
+return new Takeover(plan.operations(), backends.isObserved(target) ? Map.of() : Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())), "imported from the backend", joined(remark, visible.isWhole() ? nothingAt(plan) : ""), Map.of(target, Lineage.importFrom(backends.named(target, backend))));
 }
 
 private static String nothingAt(ImportPlan plan) {

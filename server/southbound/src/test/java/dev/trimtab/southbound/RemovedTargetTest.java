@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.drift.PeriodicImport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
@@ -123,7 +124,7 @@ class RemovedTargetTest {
                             parts,
                             drivers,
                             new DriftWatch(
-                                    parts, drivers, (_, _, _) -> {}, hold, new Corrections(_ -> {}, TestServer.ADMIN)),
+                                    parts, drivers, (_, _, _) -> {}, new PeriodicImport(parts, drivers, new Pacer(1, Duration.ofSeconds(1)).turn(), server.service()::commit), hold, new Corrections(_ -> {}, TestServer.ADMIN)),
                             hold,
                             new Pacer(1, Duration.ofSeconds(1)).turn(),
                             () -> {})

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -98,7 +99,7 @@ public final class PeriodicImport {
     private Result compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits)
             throws BackendRefusedException, InterruptedException {
         TargetSnapshot device =
-                Nodes.written(Nodes.empty(stored), List.of(new Edit.Put(Path.ROOT, found.json(), null)));
+                found.snapshot(stored);
         if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
             throw new BackendRefusedException(
                     "it shows nothing that the model knows; check the login's rights, the profile and the model");
@@ -107,11 +108,7 @@ public final class PeriodicImport {
         List<Edit> edits = TreeEdits.edits(stored.model(), device.root(), stored.root());
         if (edits.isEmpty()) {
             confirm(stored);
-        } else if (2
-                        * found.deleted(stored).stream()
-                                .mapToLong(node -> Nodes.leaves(node.node()))
-                                .sum()
-                > Nodes.leaves(stored.root())) {
+        } else if (ImportPlan.isMost(found.deleted(stored), stored)) {
             return new Result(
                     edits,
                     true,

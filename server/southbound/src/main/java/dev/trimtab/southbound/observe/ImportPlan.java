@@ -48,7 +48,7 @@ return paths.contains(Path.ROOT) ? List.of() : all.stream().filter(at -> all.str
 /** Plans the import of some {@link #places}. It is refused if it would delete most of the configuration. */
 public static ImportPlan of(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
 ImportPlan plan = places.isEmpty() ? new ImportPlan(found, List.of(replace(present, Path.ROOT, found.json())), found.deleted(present), List.of()) : partial(found, present, places);
-if (2 * plan.deleted.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(present.root())) {
+if (isMost(plan.deleted, present)) {
 throw refusal("the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift " + present.target() + "' lists it; --correct sends it again, and --adopt deletes it");
 }
 return plan;
@@ -102,4 +102,7 @@ Instance root = Instance.root(model);
 NormalizedNode configuration = TreeEdits.decode(model, root, taken.json());
 return new String(JsonWriter.write(root, configuration, JsonWriter.Options.STRICT, visibility, Existence.STORED), StandardCharsets.UTF_8);
 }
+
+/** Whether some nodes are more than half of a configuration. */
+public static boolean isMost(List<Match> nodes, TargetSnapshot all) { return 2 * nodes.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(all.root()); }
 }
