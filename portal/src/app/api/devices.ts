@@ -28,7 +28,7 @@ export class Devices {
     await this.http.send('POST', url('/api/v1/transactions'), { body: { operations: [{ operation, target: SYSTEM, path, value }] } });
   }
 
-  /** Gives what stays on the device because it does not fit the model. The connection of a new target takes a moment. */
+  /** Gives what stays on the device because it does not fit the model, and the rules that it breaks. The connection of a new target takes a moment. */
   async import(target: string): Promise<string[]> {
     for (let poll = 0; poll < POLLS; poll++) {
       const { state } = await this.http.get(url('/api/v1/targets/{target}', { target }));
@@ -36,8 +36,8 @@ export class Devices {
       await new Promise(resolve => setTimeout(resolve, 250));
     }
     const place = url('/api/v1/targets/{target}/import', { target });
-    const { foreign } = await this.http.get(place);
+    const { foreign, violations = [] } = await this.http.get(place);
     await this.http.send('POST', place);
-    return foreign.map(one => `Not imported: ${one.path}: ${one.message}`);
+    return [...foreign.map(one => `Not imported: ${one.path}: ${one.message}`), ...violations.map(one => `Breaks a rule: ${one.path}: ${one.message}`)];
   }
 }

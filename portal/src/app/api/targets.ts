@@ -24,6 +24,9 @@ export interface Found {
   configuration: unknown;
   foreign: { path: string; message: string }[];
   deleted?: string[];
+  violations?: { path: string; message: string }[];
+  warnings?: string[];
+  refusal?: string;
 }
 
 /** The target whose configuration is the server's own. */
@@ -96,13 +99,13 @@ export class Targets {
   }
 
   /** What the backend has configured, and what of it the model does not know. */
-  found(name: string, signal?: AbortSignal): Promise<Found> {
-    return this.http.get(url('/api/v1/targets/{target}/import', { target: name }), undefined, signal);
+  found(name: string, paths?: string): Promise<Found> {
+    return this.http.get(url('/api/v1/targets/{target}/import', { target: name }), { paths });
   }
 
   /** Makes what the backend has the configuration. Nothing is sent to it, also at an undo. */
-  async import(name: string): Promise<void> {
-    await this.http.post(url('/api/v1/targets/{target}/import', { target: name }));
+  async import(name: string, paths?: string): Promise<void> {
+    await this.http.post(url('/api/v1/targets/{target}/import', { target: name }), undefined, { paths });
   }
 
   /** Gives the backend its configuration again. */

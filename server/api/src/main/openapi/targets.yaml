@@ -178,6 +178,17 @@ paths:
                 properties:
                   configuration: {type: object, description: What would become the configuration at the chosen paths., additionalProperties: true}
                   refusal: {type: string, description: Why the import would be refused.}
+                  violations:
+                    type: array
+                    description: 'The violations that the target has after the import. At most 1,000; a warning has their number.'
+                    items:
+                      title: ImportViolation
+                      type: object
+                      required: [path, rule, message]
+                      properties:
+                        path: {type: string}
+                        rule: {type: string}
+                        message: {type: string}
                   warnings: {type: array, items: {type: string}}
                   deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend does not have them.', items: {type: string}}
                   foreign:

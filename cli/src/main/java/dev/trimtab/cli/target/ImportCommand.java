@@ -139,7 +139,7 @@ private List<String> paths = new ArrayList<>();
                         preview,
                         () -> new Lines()
                                 .addEach("{}", configuration)
-                                .addAll(left(found)).addEach("warning: {}", found.warningsOrEmpty())
+                                .addAll(left(found)).addAll(found.violationsOrEmpty().stream().map(one -> Plain.line("breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule())).toList()).addEach("warning: {}", found.warningsOrEmpty())
                                 .toList());
                 String refusal = found.refusalOr("");
 if (!refusal.isEmpty()) { terminal.err().println(Plain.line("the import would be refused: {}", refusal)); }

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.contract.targets.ImportViolationDto;
 import dev.trimtab.api.rest.http.Query;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -31,7 +32,7 @@ private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*
                         each(
                                 found.foreign(),
                                 one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())))
-                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString))).withWarnings(Dtos.nullIfEmpty(found.notices().warnings())).withRefusal(found.refusal().isEmpty() ? null : found.refusal());
+                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString))).withViolations(Dtos.nullIfEmpty(each(found.notices().brokenAt(call.target()).violations(), one -> new ImportViolationDto(one.path().toString(), one.rule(), one.message())))).withWarnings(Dtos.nullIfEmpty(found.notices().warnings())).withRefusal(found.refusal().isEmpty() ? null : found.refusal());
     }
 
     public ImportProgressDto progress(Call<?> call) {
@@ -45,7 +46,8 @@ private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*
                 call.target(),
                 backend(call), paths(call), options.dryRun(),
                 change -> changes.takeOver(call.principal(), change, options));
-        changes.answerWithTransaction(call, result, options);
+        List<String> violations = each(result.notices().brokenAt(call.target()).violations(), one -> "breaks a rule: " + one.path() + ": " + one.message() + " (" + one.rule() + ")");
+changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
     }
 
     /** An empty parameter is refused, since it would import everything. */
