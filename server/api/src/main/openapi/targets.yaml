@@ -541,7 +541,7 @@ paths:
   /api/v1/targets/{target}/violations:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
-      operationId: listViolations
+      operationId: listStoredViolations
       x-right: known
       tags: [data]
       summary: List the rules that a configuration breaks

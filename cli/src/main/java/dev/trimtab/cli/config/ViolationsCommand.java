@@ -18,7 +18,7 @@ public final class ViolationsCommand {
         var target = violations.argument("TARGET", "the target's name");
         var path = violations.optionalArgument("PATH", "all when left out", "/");
         violations.prints(
-                _ -> Call.of(TargetsApi.LIST_VIOLATIONS, target.get()).query("path", path.get()),
+                _ -> Call.of(TargetsApi.LIST_STORED_VIOLATIONS, target.get()).query("path", path.get()),
                 ViolationsCommand::lines);
     }
 
