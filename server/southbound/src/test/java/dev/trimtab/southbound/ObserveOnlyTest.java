@@ -74,9 +74,10 @@ class ObserveOnlyTest {
         awaitImport();
         router.device().reset();
         router.southbound.compare(ROUTER);
-        router.awaitState("not-verified", "shows nothing"); var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
-var service = new BackendService(router.southbound, reads, router.server.service());
-assertThatThrownBy(() -> service.adoption(TestServer.ADMIN, ROUTER)).hasMessageContaining("shows nothing");
+        router.awaitState("not-verified", "shows nothing");
+        var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
+        var service = new BackendService(router.southbound, reads, router.server.service());
+        assertThatThrownBy(() -> service.adoption(TestServer.ADMIN, ROUTER)).hasMessageContaining("shows nothing");
 
         router.device().configure("/net/host", "\"factory\"");
         router.southbound.compare(ROUTER);

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.drift.PeriodicImport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
@@ -17,6 +16,7 @@ import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
@@ -124,7 +124,16 @@ class RemovedTargetTest {
                             parts,
                             drivers,
                             new DriftWatch(
-                                    parts, drivers, (_, _, _) -> {}, new PeriodicImport(parts, drivers, new Pacer(1, Duration.ofSeconds(1)).turn(), server.service()::commit), hold, new Corrections(_ -> {}, TestServer.ADMIN)),
+                                    parts,
+                                    drivers,
+                                    (_, _, _) -> {},
+                                    new PeriodicImport(
+                                            parts,
+                                            drivers,
+                                            new Pacer(1, Duration.ofSeconds(1)).turn(),
+                                            server.service()::commit),
+                                    hold,
+                                    new Corrections(_ -> {}, TestServer.ADMIN)),
                             hold,
                             new Pacer(1, Duration.ofSeconds(1)).turn(),
                             () -> {})

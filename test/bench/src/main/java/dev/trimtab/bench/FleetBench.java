@@ -113,7 +113,7 @@ final class FleetBench {
         try (var rest = new AdminClient(server)) {
             String answer = rest.send("GET", "/api/v1/rows?selector=fleet&path=/y&filter=b!=wanted", "");
             // A device that awaits its drift check is answered from the store all the same.
-if (answer.replace("\"reason\":\"the answer covers only", "").contains("\"reason\"")) {
+            if (answer.replace("\"reason\":\"the answer covers only", "").contains("\"reason\"")) {
                 throw new IllegalStateException("not every device was asked: " + answer);
             }
         }

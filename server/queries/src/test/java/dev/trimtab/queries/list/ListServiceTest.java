@@ -1,6 +1,5 @@
 package dev.trimtab.queries.list;
 
-import dev.trimtab.core.read.AnswerSource;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.transaction.TestModels;
@@ -132,13 +132,15 @@ final class ListServiceTest {
                 .isEqualTo(before.next());
     }
 
-@Test void answerFromADeviceHasTheReadersRights() {
-var stored = new VisibleTarget(reads.read(ADMIN, Action.READ, SWITCH).view(), WITHOUT_SECRETS);
-add("open"); add("secret1");
-var device = AnswerSource.Data.of(server.targets().require(SWITCH).snapshot(), "");
+    @Test
+    void answerFromADeviceHasTheReadersRights() {
+        var stored = new VisibleTarget(reads.read(ADMIN, Action.READ, SWITCH).view(), WITHOUT_SECRETS);
+        add("open");
+        add("secret1");
+        var device = AnswerSource.Data.of(server.targets().require(SWITCH).snapshot(), "");
 
-RowQuestion.Result result = new RowQuestion("/port", "speed = 1", "").ask(stored, device);
+        RowQuestion.Result result = new RowQuestion("/port", "speed = 1", "").ask(stored, device);
 
-assertThat(result.rows()).map(RowQuestion.Row::path).containsExactly("/port[name=open]");
-}
+        assertThat(result.rows()).map(RowQuestion.Row::path).containsExactly("/port[name=open]");
+    }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -26,6 +25,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
@@ -98,8 +98,7 @@ public final class PeriodicImport {
 
     private Result compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits)
             throws BackendRefusedException, InterruptedException {
-        TargetSnapshot device =
-                found.snapshot(stored);
+        TargetSnapshot device = found.snapshot(stored);
         if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
             throw new BackendRefusedException(
                     "it shows nothing that the model knows; check the login's rights, the profile and the model");
@@ -132,9 +131,14 @@ public final class PeriodicImport {
 
     private synchronized void commit(TargetSnapshot stored, DeviceConfiguration found) throws InterruptedException {
         TargetId target = stored.target();
-        
+
         CommitResult result = commit.apply(new Command(
-                        AUTHOR, List.of(replacement(target, found)), "observed at the device", "", Map.of(target, stored.revision()), false)
+                        AUTHOR,
+                        List.of(replacement(target, found)),
+                        "observed at the device",
+                        "",
+                        Map.of(target, stored.revision()),
+                        false)
                 .withLineages(Map.of(target, Lineage.importFrom(context.id().name()))));
         TargetSnapshot now = stored();
         if (now.revision().equals(result.revisions().getOrDefault(target, stored.revision()))) {
@@ -142,10 +146,12 @@ public final class PeriodicImport {
         }
     }
 
-    public static Operation replacement(TargetId target, DeviceConfiguration found) { return new Operation.Replace(
-                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true)); }
+    public static Operation replacement(TargetId target, DeviceConfiguration found) {
+        return new Operation.Replace(
+                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true));
+    }
 
-/** Changes that still waited when the observing began were never sent, and so count as superseded. */
+    /** Changes that still waited when the observing began were never sent, and so count as superseded. */
     private void confirm(TargetSnapshot found) throws InterruptedException {
         Revision revision = found.revision();
         if (context.sent().isOurs()
