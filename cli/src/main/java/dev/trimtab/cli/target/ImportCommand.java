@@ -1,7 +1,5 @@
 package dev.trimtab.cli.target;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
@@ -28,10 +26,12 @@ import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,10 +84,13 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, if the target has several")
     private String backend = "";
 
-    @Option(names = "--path", paramLabel = "PATH", description = "imports only this path, such as /system/ntp; can be repeated")
-private List<String> paths = new ArrayList<>();
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "imports only this path, such as /system/ntp; can be repeated")
+    private List<String> paths = new ArrayList<>();
 
-@Option(names = "--dry-run", description = "only shows what would be imported")
+    @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
     @Mixin
@@ -120,7 +123,8 @@ private List<String> paths = new ArrayList<>();
         }
         try (ApiClient api = server.connect()) {
             if (selector.isGiven()) {
-                var call = Call.of(TargetsApi.IMPORT_SELECTED).query("paths", chosenPaths())
+                var call = Call.of(TargetsApi.IMPORT_SELECTED)
+                        .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .filter("dry-run", dryRun ? "true" : "");
                 return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
@@ -139,13 +143,21 @@ private List<String> paths = new ArrayList<>();
                         preview,
                         () -> new Lines()
                                 .addEach("{}", configuration)
-                                .addAll(left(found)).addAll(found.violationsOrEmpty().stream().map(one -> Plain.line("breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule())).toList()).addEach("warning: {}", found.warningsOrEmpty())
+                                .addAll(left(found))
+                                .addAll(found.violationsOrEmpty().stream()
+                                        .map(one -> Plain.line(
+                                                "breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
+                                        .toList())
+                                .addEach("warning: {}", found.warningsOrEmpty())
                                 .toList());
                 String refusal = found.refusalOr("");
-if (!refusal.isEmpty()) { terminal.err().println(Plain.line("the import would be refused: {}", refusal)); }
-return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+                if (!refusal.isEmpty()) {
+                    terminal.err().println(Plain.line("the import would be refused: {}", refusal));
+                }
+                return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
             }
-            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target).query("paths", chosenPaths())
+            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
+                    .query("paths", chosenPaths())
                     .filter("backend", backend)
                     .longerBy(UNLIMITED);
             JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
@@ -199,9 +211,11 @@ return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
         }
     }
 
-    private @Nullable String chosenPaths() { return paths.isEmpty() ? null : String.join(",", paths); }
+    private @Nullable String chosenPaths() {
+        return paths.isEmpty() ? null : String.join(",", paths);
+    }
 
-private TargetSettingsDto settings() {
+    private TargetSettingsDto settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
@@ -236,7 +250,8 @@ private TargetSettingsDto settings() {
     private JsonNode preview(ApiClient api) throws InterruptedException {
         for (int i = 1; ; i++) {
             try {
-                return Call.of(TargetsApi.PREVIEW_IMPORT, target).query("paths", chosenPaths())
+                return Call.of(TargetsApi.PREVIEW_IMPORT, target)
+                        .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .longerBy(UNLIMITED)
                         .json(api);

@@ -1,17 +1,15 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.observe.ImportPlan;
-import dev.trimtab.core.command.Notices;
-import dev.trimtab.core.authz.Check;
-import dev.trimtab.engine.schema.Instance;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
@@ -24,7 +22,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -33,17 +31,15 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.driver.BackendPreview;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.state.StateReport;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -404,10 +400,11 @@ public final class BackendService {
      *
      * @param json the configuration, with secrets masked as everywhere
      * @param deleted the configured nodes that the backend does not have
- * @param notices of its dry run, with the rules that the configuration then breaks
- * @param refusal why the import would be refused; empty if it would not
- */
-public record ImportPreview(String json, List<Violation> foreign, List<Path> deleted, Notices notices, String refusal) {}
+     * @param notices of its dry run, with the rules that the configuration then breaks
+     * @param refusal why the import would be refused; empty if it would not
+     */
+    public record ImportPreview(
+            String json, List<Violation> foreign, List<Path> deleted, Notices notices, String refusal) {}
 
     /** For those who may read and change all of the target: no reader's rules have judged what a backend has. */
     public ImportPreview previewImport(Principal principal, TargetId target, String backend, List<Path> paths) {
@@ -416,15 +413,25 @@ public record ImportPreview(String json, List<Violation> foreign, List<Path> del
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
         ImportPlan plan = plan(visible, backend, paths);
-Takeover change = takeover(plan, visible, backend);
-Notices notices = Notices.NONE;
-String refusal = "";
-try {
-CommitResult tried = transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
-notices = tried.notices();
-tried.requireNoDenialBut(Check.LOCK);
-} catch (FailureException e) { refusal = e.failure().message(); }
-return new ImportPreview(plan.seen(visible.model(), visible.visibility()), plan.taken().foreign().stream().map(one -> masked(visible.model().root(), one)).toList(), deleted(plan, visible), plan.empty().isEmpty() ? notices : notices.withWarning(nothingAt(plan)), refusal);
+        Takeover change = takeover(plan, visible, backend);
+        Notices notices = Notices.NONE;
+        String refusal = "";
+        try {
+            CommitResult tried =
+                    transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
+            notices = tried.notices();
+            tried.requireNoDenialBut(Check.LOCK);
+        } catch (FailureException e) {
+            refusal = e.failure().message();
+        }
+        return new ImportPreview(
+                plan.seen(visible.model(), visible.visibility()),
+                plan.taken().foreign().stream()
+                        .map(one -> masked(visible.model().root(), one))
+                        .toList(),
+                deleted(plan, visible),
+                plan.empty().isEmpty() ? notices : notices.withWarning(nothingAt(plan)),
+                refusal);
     }
 
     private static Violation masked(SchemaNode root, Violation foreign) {
@@ -445,15 +452,21 @@ return new ImportPreview(plan.seen(visible.model(), visible.visibility()), plan.
      */
     public <T> T importing(
             Principal principal, TargetId target, String backend, boolean isDryRun, Function<Takeover, T> commit) {
-return importing(principal, target, backend, List.of(), isDryRun, commit);
-}
+        return importing(principal, target, backend, List.of(), isDryRun, commit);
+    }
 
-/** The same for some paths, or without any for everything. The configuration elsewhere stays as it is. */
-public <T> T importing(Principal principal, TargetId target, String backend, List<Path> paths, boolean isDryRun, Function<Takeover, T> commit) {
-VisibleTarget visible = requireChangeOfAll(principal, target);
-ImportPlan plan = plan(visible, backend, paths);
-Takeover change = takeover(plan, visible, backend);
-if (isDryRun) {
+    /** The same for some paths, or without any for everything. The configuration elsewhere stays as it is. */
+    public <T> T importing(
+            Principal principal,
+            TargetId target,
+            String backend,
+            List<Path> paths,
+            boolean isDryRun,
+            Function<Takeover, T> commit) {
+        VisibleTarget visible = requireChangeOfAll(principal, target);
+        ImportPlan plan = plan(visible, backend, paths);
+        Takeover change = takeover(plan, visible, backend);
+        if (isDryRun) {
             return commit.apply(change);
         }
         backends.prepareImport(target, backend, plan.taken().json());
@@ -477,34 +490,46 @@ if (isDryRun) {
     }
 
     private Takeover takeover(ImportPlan plan, VisibleTarget visible, String backend) {
-TargetId target = visible.view().snapshot().target();
-List<Path> deleted = deleted(plan, visible);
-int skipped = plan.taken().foreign().size();
-String remark = joined(skipped == 0 ? "" : "nodes that do not fit the model stay on the backend: " + skipped,
-deleted.isEmpty() ? "" : "deleted from the configuration, since the backend does not have it: " + StateReport.listed(deleted));
-return new Takeover(plan.operations(), Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())), "imported from the backend", joined(remark, visible.isWhole() ? nothingAt(plan) : ""), Map.of(target, Lineage.importFrom(backends.named(target, backend))));
-}
+        TargetId target = visible.view().snapshot().target();
+        List<Path> deleted = deleted(plan, visible);
+        int skipped = plan.taken().foreign().size();
+        String remark = joined(
+                skipped == 0 ? "" : "nodes that do not fit the model stay on the backend: " + skipped,
+                deleted.isEmpty()
+                        ? ""
+                        : "deleted from the configuration, since the backend does not have it: "
+                                + StateReport.listed(deleted));
+        return new Takeover(
+                plan.operations(),
+                Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())),
+                "imported from the backend",
+                joined(remark, visible.isWhole() ? nothingAt(plan) : ""),
+                Map.of(target, Lineage.importFrom(backends.named(target, backend))));
+    }
 
-private static String nothingAt(ImportPlan plan) {
-return plan.empty().isEmpty() ? "" : "the backend has nothing to import at " + StateReport.listed(plan.empty());
-}
+    private static String nothingAt(ImportPlan plan) {
+        return plan.empty().isEmpty() ? "" : "the backend has nothing to import at " + StateReport.listed(plan.empty());
+    }
 
-private static List<Path> deleted(ImportPlan plan, VisibleTarget target) {
-return plan.deleted().stream()
+    private static List<Path> deleted(ImportPlan plan, VisibleTarget target) {
+        return plan.deleted().stream()
                 .map(node -> node.instance().path())
                 .filter(target.visibility()::visible)
                 .toList();
     }
 
     private ImportPlan plan(VisibleTarget target, String backend, List<Path> paths) {
-TargetSnapshot present = target.view().snapshot();
-List<Instance> places = ImportPlan.places(present, paths);
-if (places.stream().anyMatch(at -> SecretKeys.areIn(present.model().root(), at.path()))) {
-// The answer would tell whether a guess is right.
-throw new Failure.Malformed(Path.ROOT, "a path has a secret key; import the whole list").asException();
-}
-return ImportPlan.of(backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present), present, places);
-}
+        TargetSnapshot present = target.view().snapshot();
+        List<Instance> places = ImportPlan.places(present, paths);
+        if (places.stream().anyMatch(at -> SecretKeys.areIn(present.model().root(), at.path()))) {
+            // The answer would tell whether a guess is right.
+            throw new Failure.Malformed(Path.ROOT, "a path has a secret key; import the whole list").asException();
+        }
+        return ImportPlan.of(
+                backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present),
+                present,
+                places);
+    }
 
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */
     public String importProgress(Principal principal, TargetId target, String backend) {

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound;
 
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -39,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A server with one target, whose device somebody else has configured. JSON is written with single quotes. */
 final class ConfiguredRouter implements AutoCloseable {
@@ -166,16 +166,27 @@ final class ConfiguredRouter implements AutoCloseable {
     }
 
     BackendService service() {
-return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING), server.service());
-}
+        return new BackendService(
+                southbound,
+                new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING),
+                server.service());
+    }
 
-CommitResult importAll() { return importOnly("/"); }
+    CommitResult importAll() {
+        return importOnly("/");
+    }
 
-CommitResult importOnly(String... paths) {
-        return delivered(service().importing(TestServer.ADMIN, ROUTER, "", Stream.of(paths).map(Path::parse).toList(),
-                false,
-                change -> server.service()
-                        .commit(new Command(TestServer.ADMIN, change.operations()).withLineages(change.lineages()))));
+    CommitResult importOnly(String... paths) {
+        return delivered(service()
+                .importing(
+                        TestServer.ADMIN,
+                        ROUTER,
+                        "",
+                        Stream.of(paths).map(Path::parse).toList(),
+                        false,
+                        change -> server.service()
+                                .commit(new Command(TestServer.ADMIN, change.operations())
+                                        .withLineages(change.lineages()))));
     }
 
     /** Waits for the device's answer, unless it is away. */

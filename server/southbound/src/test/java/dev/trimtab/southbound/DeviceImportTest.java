@@ -1,112 +1,124 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.log.TargetResult;
+import static dev.trimtab.southbound.ConfiguredRouter.PORT;
+import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
+import static dev.trimtab.southbound.ConfiguredRouter.delete;
+import static dev.trimtab.southbound.ConfiguredRouter.json;
+import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
-import static dev.trimtab.southbound.ConfiguredRouter.PORT;
-import static dev.trimtab.southbound.ConfiguredRouter.json;
-import static dev.trimtab.southbound.ConfiguredRouter.update;
-import static dev.trimtab.southbound.ConfiguredRouter.delete;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import dev.trimtab.model.Path;
+
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import dev.trimtab.core.command.CommitResult;
+import org.junit.jupiter.api.Test;
 
 class DeviceImportTest {
-private static final String INACTIVE = "{'@':{'inactive':true}}";
-private final ConfiguredRouter router = new ConfiguredRouter("report");
+    private static final String INACTIVE = "{'@':{'inactive':true}}";
+    private final ConfiguredRouter router = new ConfiguredRouter("report");
 
-@AfterEach
-void stop() { router.close(); }
+    @AfterEach
+    void stop() {
+        router.close();
+    }
 
-private String stored() { return router.server.json(ROUTER, "/", Content.CONFIG); }
+    private String stored() {
+        return router.server.json(ROUTER, "/", Content.CONFIG);
+    }
 
-private BackendService.ImportPreview preview(String path) { return router.service().previewImport(TestServer.ADMIN, ROUTER, "", List.of(Path.parse(path))); }
+    private BackendService.ImportPreview preview(String path) {
+        return router.service().previewImport(TestServer.ADMIN, ROUTER, "", List.of(Path.parse(path)));
+    }
 
-@Test
-void somePathsAreImportedAndUndoneWithoutTouchingTheRest() {
-router.set("/net/host", "'ours'");
-router.device().configure("/net/host", json("'theirs'"));
-router.device().reportAlso(PORT + "/vendor", "x");
-List<String> sent = router.device().told();
-String before = stored();
-assertThat(preview("/net/dns").foreign()).isEmpty();
-assertThat(preview(PORT).foreign()).hasSize(1);
-assertThat(preview("/net/password").notices().warnings()).containsExactly("the backend has nothing to import at /net/password");
+    @Test
+    void somePathsAreImportedAndUndoneWithoutTouchingTheRest() {
+        router.set("/net/host", "'ours'");
+        router.device().configure("/net/host", json("'theirs'"));
+        router.device().reportAlso(PORT + "/vendor", "x");
+        List<String> sent = router.device().told();
+        String before = stored();
+        assertThat(preview("/net/dns").foreign()).isEmpty();
+        assertThat(preview(PORT).foreign()).hasSize(1);
+        assertThat(preview("/net/password").notices().warnings())
+                .containsExactly("the backend has nothing to import at /net/password");
 
-CommitResult imported = router.importOnly("/net/rule", "/net/rule[id=2]", PORT + "/mtu", "/net/password");
+        CommitResult imported = router.importOnly("/net/rule", "/net/rule[id=2]", PORT + "/mtu", "/net/password");
 
-assertThat(stored()).contains("ours", "1500").containsSubsequence("pass", "log", "drop").doesNotContain("dns", "dhcp");
-router.undo(imported);
-assertThat(stored()).isEqualTo(before);
-assertThat(router.device().told()).isEqualTo(sent);
-assertThatThrownBy(() -> router.importOnly("/net/ntp")).hasMessageContaining("no node 'ntp'");
-assertThatThrownBy(() -> router.importOnly(PORT + "/name")).hasMessageContaining("is a key");
-}
+        assertThat(stored())
+                .contains("ours", "1500")
+                .containsSubsequence("pass", "log", "drop")
+                .doesNotContain("dns", "dhcp");
+        router.undo(imported);
+        assertThat(stored()).isEqualTo(before);
+        assertThat(router.device().told()).isEqualTo(sent);
+        assertThatThrownBy(() -> router.importOnly("/net/ntp")).hasMessageContaining("no node 'ntp'");
+        assertThatThrownBy(() -> router.importOnly(PORT + "/name")).hasMessageContaining("is a key");
+    }
 
-@Test
-void deactivatedRuleIsNotInSyncAndLeavesTheConfigurationAtAnImport() {
-router.importAll();
-router.device().reportJson("/net/rule[id=3]", INACTIVE);
-router.drift();
-router.awaitState("not-verified");
-assertThat(router.preview(update("/net/rule[id=3]/action", "'pass'"))).contains("deactivated");
-assertThat(preview("/").deleted()).containsExactly(Path.parse("/net/rule[id=3]"));
+    @Test
+    void deactivatedRuleIsNotInSyncAndLeavesTheConfigurationAtAnImport() {
+        router.importAll();
+        router.device().reportJson("/net/rule[id=3]", INACTIVE);
+        router.drift();
+        router.awaitState("not-verified");
+        assertThat(router.preview(update("/net/rule[id=3]/action", "'pass'"))).contains("deactivated");
+        assertThat(preview("/").deleted()).containsExactly(Path.parse("/net/rule[id=3]"));
 
-router.importAll();
+        router.importAll();
 
-assertThat(stored()).contains("log").doesNotContain("drop");
-assertThat(router.device().told()).isEmpty();
-}
+        assertThat(stored()).contains("log").doesNotContain("drop");
+        assertThat(router.device().told()).isEmpty();
+    }
 
-@Test
-void nodesWithAttributesAreNeitherDeletedNorWrittenBack() {
-router.importAll();
-String before = router.device().configuration();
-router.device().reportJson("/net/rule[id=2]", INACTIVE);
-router.device().reportJson(PORT, "{'@mtu':{'inactive':true}}");
+    @Test
+    void nodesWithAttributesAreNeitherDeletedNorWrittenBack() {
+        router.importAll();
+        String before = router.device().configuration();
+        router.device().reportJson("/net/rule[id=2]", INACTIVE);
+        router.device().reportJson(PORT, "{'@mtu':{'inactive':true}}");
 
-for (String path : List.of("/net/rule[id=2]", PORT)) {
-CommitResult deleted = router.delivered(router.server.commit(delete(path)));
-assertThat(router.device().configuration()).contains("1500", "log");
-assertThat(router.result(router.undo(deleted)).wasRefused()).isFalse();
-}
+        for (String path : List.of("/net/rule[id=2]", PORT)) {
+            CommitResult deleted = router.delivered(router.server.commit(delete(path)));
+            assertThat(router.device().configuration()).contains("1500", "log");
+            assertThat(router.result(router.undo(deleted)).wasRefused()).isFalse();
+        }
 
-assertThat(router.device().configuration()).isEqualTo(before);
-assertThat(router.result(router.set(PORT + "/mtu", "9000")).status()).isEqualTo(TargetResult.Status.NOT_VERIFIED);
-assertThat(router.device().told().toString()).doesNotContain("mtu", "log");
-}
+        assertThat(router.device().configuration()).isEqualTo(before);
+        assertThat(router.result(router.set(PORT + "/mtu", "9000")).status())
+                .isEqualTo(TargetResult.Status.NOT_VERIFIED);
+        assertThat(router.device().told().toString()).doesNotContain("mtu", "log");
+    }
 
-@Test
-void leafListWithABadValueIsSkippedWholeAndNotOverwritten() {
-router.device().reportJson("/net/dns", "['a','b',{}]");
-router.importAll();
+    @Test
+    void leafListWithABadValueIsSkippedWholeAndNotOverwritten() {
+        router.device().reportJson("/net/dns", "['a','b',{}]");
+        router.importAll();
 
-assertThat(stored()).doesNotContain("dns");
-assertThat(router.result(router.set("/net/dns", "['c']")).message()).contains("/net/dns cannot be changed");
-}
+        assertThat(stored()).doesNotContain("dns");
+        assertThat(router.result(router.set("/net/dns", "['c']")).message()).contains("/net/dns cannot be changed");
+    }
 
-@Test
-void exclusiveDeviceKeepsWhatWasSkipped() {
-router.device().configure("/net/password", json("'****'"));
-router.importAll();
-FakeBackend shared = router.device();
-router.setting("exclusive", "true");
-await().until(() -> !router.device().equals(shared));
-assertThat(router.drift()).isEmpty();
-router.device().configure("/net/port[name=new]/mtu", "1");
-assertThatThrownBy(() -> router.importOnly("/net/dns")).hasMessageContaining("exclusive");
+    @Test
+    void exclusiveDeviceKeepsWhatWasSkipped() {
+        router.device().configure("/net/password", json("'****'"));
+        router.importAll();
+        FakeBackend shared = router.device();
+        router.setting("exclusive", "true");
+        await().until(() -> !router.device().equals(shared));
+        assertThat(router.drift()).isEmpty();
+        router.device().configure("/net/port[name=new]/mtu", "1");
+        assertThatThrownBy(() -> router.importOnly("/net/dns")).hasMessageContaining("exclusive");
 
-router.southbound.correct(TestServer.ADMIN, ROUTER, false);
-await().until(() -> router.device().at("/net/port[name=new]").isEmpty());
-router.device().reportAlso(PORT + "/vendor", "x");
-router.delivered(router.server.commit(delete(PORT)));
+        router.southbound.correct(TestServer.ADMIN, ROUTER, false);
+        await().until(() -> router.device().at("/net/port[name=new]").isEmpty());
+        router.device().reportAlso(PORT + "/vendor", "x");
+        router.delivered(router.server.commit(delete(PORT)));
 
-assertThat(router.device().configuration()).contains("****", "mgmt").doesNotContain("1500");
-}
+        assertThat(router.device().configuration()).contains("****", "mgmt").doesNotContain("1500");
+    }
 }

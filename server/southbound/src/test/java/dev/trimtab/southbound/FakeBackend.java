@@ -158,11 +158,12 @@ public final class FakeBackend implements Backend {
     }
 
     /** With every answer it reports this JSON too. */
-void reportJson(String path, String json) {
-ofVendor.add(new Reading(Path.parse(path), new Value.Json(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), true)));
-}
+    void reportJson(String path, String json) {
+        ofVendor.add(new Reading(
+                Path.parse(path), new Value.Json(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), true)));
+    }
 
-private void checkCredentials() throws BackendUnavailableException {
+    private void checkCredentials() throws BackendUnavailableException {
         if (!acceptsCredentials) {
             throw new BackendUnavailableException("wrong password");
         }

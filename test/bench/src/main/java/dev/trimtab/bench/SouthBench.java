@@ -36,8 +36,10 @@ final class SouthBench {
             IntStream.of(100, 10_000)
                     .forEach(size -> show.accept(ExchangeBench.run(folder.resolve("south.exchanges." + size), size)));
         }
-        if (isAsked.test("south.import")) { show.accept(new ImportBench().run(folder.resolve("south.import"))); }
-if (isAsked.test("south.restart")) {
+        if (isAsked.test("south.import")) {
+            show.accept(new ImportBench().run(folder.resolve("south.import")));
+        }
+        if (isAsked.test("south.restart")) {
             show.accept(restart("south.restart"));
         }
         if (isAsked.test("south.restart.built")) {

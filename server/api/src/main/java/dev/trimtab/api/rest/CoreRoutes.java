@@ -210,7 +210,9 @@ final class CoreRoutes {
         routes.handle(TargetsApi.CALL_ACTION, api.actions()::post);
         var find = new FindResource(api.configurations());
         routes.answer(TargetsApi.LIST_REFERENCES, find::references);
-        routes.answer(TargetsApi.LIST_STORED_VIOLATIONS, new ViolationResource(api.configurations(), services.kernel())::list);
+        routes.answer(
+                TargetsApi.LIST_STORED_VIOLATIONS,
+                new ViolationResource(api.configurations(), services.kernel())::list);
         routes.answer(TargetsApi.SEARCH, find::search);
         routes.handle(
                 FleetApi.ASK_TARGETS, new QuestionResource(services.kernel().reads())::get);

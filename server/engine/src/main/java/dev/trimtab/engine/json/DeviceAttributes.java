@@ -1,9 +1,9 @@
 package dev.trimtab.engine.json;
 
-import java.util.regex.Pattern;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import com.fasterxml.jackson.core.JsonParser;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the XML attributes and the JSON metadata (RFC 7952) of a device's configuration. Source: ADR 138. */
@@ -22,7 +22,8 @@ public final class DeviceAttributes {
         return switch (local(name)) {
             case "active" -> value.equals("true") || value.equals("active");
             case "inactive", "protect" -> value.equals("false");
-            default -> name.startsWith("xmlns:") || HARMLESS.matcher(local(name)).matches();
+            default ->
+                name.startsWith("xmlns:") || HARMLESS.matcher(local(name)).matches();
         };
     }
 

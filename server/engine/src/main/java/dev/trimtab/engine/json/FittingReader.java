@@ -12,9 +12,9 @@ import dev.trimtab.model.Value;
  */
 public final class FittingReader {
     /** The rule of the violation for a value that cannot be decoded. */
-public static final String UNREADABLE = "unreadable";
+    public static final String UNREADABLE = "unreadable";
 
-private FittingReader() {}
+    private FittingReader() {}
 
     /**
      * Reads a value.
@@ -30,8 +30,10 @@ private FittingReader() {}
                 : ValueReader.scalar(at, value);
     }
 
-/** The same for a device's configuration. Every violation is kept, and nodes are left out as {@link DeviceAttributes} says. */
-public static Decoded readConfiguration(Instance at, Value value) {
-return value instanceof Value.Json(byte[] json, boolean _) ? JsonReader.readOfDevice(at, json) : ValueReader.scalar(at, value);
-}
+    /** The same for a device's configuration. Every violation is kept, and nodes are left out as {@link DeviceAttributes} says. */
+    public static Decoded readConfiguration(Instance at, Value value) {
+        return value instanceof Value.Json(byte[] json, boolean _)
+                ? JsonReader.readOfDevice(at, json)
+                : ValueReader.scalar(at, value);
+    }
 }

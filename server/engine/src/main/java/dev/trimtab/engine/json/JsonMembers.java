@@ -22,7 +22,7 @@ final class JsonMembers {
     private @Nullable BitSet annotationsSeen;
     private Map<SchemaNode, List<Object>> leafLists = Map.of();
     private List<Annotated> annotated = List.of();
-private boolean isLeftOut;
+    private boolean isLeftOut;
 
     /**
      * The annotations of the values of a leaf-list.
@@ -119,24 +119,30 @@ private boolean isLeftOut;
     }
 
     /** Leaves the whole object out. */
-void leaveOut() { isLeftOut = true; }
+    void leaveOut() {
+        isLeftOut = true;
+    }
 
-boolean isLeftOut() { return isLeftOut; }
+    boolean isLeftOut() {
+        return isLeftOut;
+    }
 
-/** Takes a member out again.  */
-void remove(SchemaNode child) {
-remove(child, nodes, choices);
-}
+    /** Takes a member out again.  */
+    void remove(SchemaNode child) {
+        remove(child, nodes, choices);
+    }
 
-private static void remove(SchemaNode child, List<DataContainerChild> from, Map<QName, ChoiceMembers> level) {
-from.removeIf(node -> node.name().equals(child.id()));
-for (ChoiceMembers choice : List.copyOf(level.values())) {
-remove(child, choice.nodes, choice.inner);
-if (choice.nodes.isEmpty() && choice.inner.isEmpty()) { level.remove(choice.step.choice()); }
-}
-}
+    private static void remove(SchemaNode child, List<DataContainerChild> from, Map<QName, ChoiceMembers> level) {
+        from.removeIf(node -> node.name().equals(child.id()));
+        for (ChoiceMembers choice : List.copyOf(level.values())) {
+            remove(child, choice.nodes, choice.inner);
+            if (choice.nodes.isEmpty() && choice.inner.isEmpty()) {
+                level.remove(choice.step.choice());
+            }
+        }
+    }
 
-/** The value of a leaf that is no member of a choice, such as a key. */
+    /** The value of a leaf that is no member of a choice, such as a key. */
     @Nullable Object value(SchemaNode leaf) {
         for (DataContainerChild node : nodes) {
             if (node.name().equals(leaf.id())) {

@@ -35,25 +35,28 @@ final class JsonNodes {
     private final boolean strict;
     private final Content content;
     private final JsonProblems problems;
-private final boolean isOfDevice;
+    private final boolean isOfDevice;
     private final JsonScalars scalars;
     private final JsonAnnotations annotations;
 
     /** @param annotated the root of the model whose annotations are read; null if none are */
     JsonNodes(JsonParser parser, boolean strict, Content content, @Nullable SchemaNode annotated) {
-this(parser, strict, content, annotated, false);
-}
+        this(parser, strict, content, annotated, false);
+    }
 
-/** For a device's configuration. If the text was damaged, the values with the damage are left out. */
-static JsonNodes ofDevice(JsonParser parser, boolean isDamaged) {
-var nodes = new JsonNodes(parser, false, Content.ALL, null, true);
-if (isDamaged) { nodes.scalars.refuseDamage(); }
-return nodes;
-}
+    /** For a device's configuration. If the text was damaged, the values with the damage are left out. */
+    static JsonNodes ofDevice(JsonParser parser, boolean isDamaged) {
+        var nodes = new JsonNodes(parser, false, Content.ALL, null, true);
+        if (isDamaged) {
+            nodes.scalars.refuseDamage();
+        }
+        return nodes;
+    }
 
-private JsonNodes(JsonParser parser, boolean strict, Content content, @Nullable SchemaNode annotated, boolean isOfDevice) {
-this.isOfDevice = isOfDevice;
-this.problems = new JsonProblems(isOfDevice);
+    private JsonNodes(
+            JsonParser parser, boolean strict, Content content, @Nullable SchemaNode annotated, boolean isOfDevice) {
+        this.isOfDevice = isOfDevice;
+        this.problems = new JsonProblems(isOfDevice);
         this.parser = parser;
         this.strict = strict;
         this.content = content;
@@ -131,18 +134,22 @@ this.problems = new JsonProblems(isOfDevice);
         }
         var container = ImmutableNodes.newContainerBuilder().withNodeIdentifier(schema.id());
         JsonMembers members = members(schema, place);
-members.addTo(container);
-return members.isLeftOut() ? null : container.build();
+        members.addTo(container);
+        return members.isLeftOut() ? null : container.build();
     }
 
     private JsonMembers members(SchemaNode schema, JsonPlace place) throws IOException {
         var members = new JsonMembers();
-List<SchemaNode> leftOut = isOfDevice ? new ArrayList<>() : List.of();
+        List<SchemaNode> leftOut = isOfDevice ? new ArrayList<>() : List.of();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = parser.currentName();
             parser.nextToken();
             if (JsonAnnotations.isMember(schema, name)) {
-                if (isOfDevice) { attributes(schema, name, place, members, leftOut); } else { annotations.member(schema, place, name, find(schema, name.substring(1)), members); }
+                if (isOfDevice) {
+                    attributes(schema, name, place, members, leftOut);
+                } else {
+                    annotations.member(schema, place, name, find(schema, name.substring(1)), members);
+                }
                 continue;
             }
             SchemaNode child = find(schema, name);
@@ -150,10 +157,13 @@ List<SchemaNode> leftOut = isOfDevice ? new ArrayList<>() : List.of();
                 noteUnknown(schema, name, place);
                 parser.skipChildren();
             } else if (!members.begin(child)) {
-                if (!isOfDevice) { throw JsonReader.malformed(
-                        place.path(), "member '" + name + "' comes twice, at " + JsonReader.place(parser)); }
-problems.add(place.child(child), "duplicate", null, "the device sends it twice; the second is left out");
-parser.skipChildren();
+                if (!isOfDevice) {
+                    throw JsonReader.malformed(
+                            place.path(), "member '" + name + "' comes twice, at " + JsonReader.place(parser));
+                }
+                problems.add(
+                        place.child(child), "duplicate", null, "the device sends it twice; the second is left out");
+                parser.skipChildren();
             } else if (allowed(child)) {
                 member(child, place.child(child), members);
             } else {
@@ -161,23 +171,29 @@ parser.skipChildren();
             }
         }
         if (!members.annotated().isEmpty()) {
-            annotations.assign(place, members); }
-leftOut.forEach(members::remove);
-return members; }
+            annotations.assign(place, members);
+        }
+        leftOut.forEach(members::remove);
+        return members;
+    }
 
-/** A child's metadata may come before or after it, so the child is noted in {@code leftOut}. */
-private void attributes(SchemaNode schema, String name, JsonPlace place, JsonMembers members, List<SchemaNode> leftOut) throws IOException {
-String reason = DeviceAttributes.read(parser);
-SchemaNode node = name.equals(Annotations.NAME) ? schema : find(schema, name.substring(1));
-if (reason == null || node == null || !node.config() || node.kind() == SchemaNode.Kind.ROOT) { return; }
-if (name.equals(Annotations.NAME) || node.isKey()) {
-members.leaveOut();
-problems.add(place, DeviceAttributes.RULE, null, reason);
-} else {
-leftOut.add(node);
-problems.add(place.child(node), DeviceAttributes.RULE, null, reason);
-}
-}
+    /** A child's metadata may come before or after it, so the child is noted in {@code leftOut}. */
+    private void attributes(
+            SchemaNode schema, String name, JsonPlace place, JsonMembers members, List<SchemaNode> leftOut)
+            throws IOException {
+        String reason = DeviceAttributes.read(parser);
+        SchemaNode node = name.equals(Annotations.NAME) ? schema : find(schema, name.substring(1));
+        if (reason == null || node == null || !node.config() || node.kind() == SchemaNode.Kind.ROOT) {
+            return;
+        }
+        if (name.equals(Annotations.NAME) || node.isKey()) {
+            members.leaveOut();
+            problems.add(place, DeviceAttributes.RULE, null, reason);
+        } else {
+            leftOut.add(node);
+            problems.add(place.child(node), DeviceAttributes.RULE, null, reason);
+        }
+    }
 
     private @Nullable SchemaNode find(SchemaNode parent, String name) {
         SchemaNode child = parent.child(name);
@@ -320,7 +336,7 @@ problems.add(place.child(node), DeviceAttributes.RULE, null, reason);
         }
         var entry = ImmutableNodes.newMapEntryBuilder().withNodeIdentifier(id);
         members.addTo(entry);
-return members.isLeftOut() ? null : entry.build();
+        return members.isLeftOut() ? null : entry.build();
     }
 
     /** The value of a key, from the members or else from the path; null if neither has it. */

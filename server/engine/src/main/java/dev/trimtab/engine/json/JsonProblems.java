@@ -23,9 +23,11 @@ final class JsonProblems {
 
     private final int keptMax;
 
-JsonProblems(boolean keepsAll) { keptMax = keepsAll ? Integer.MAX_VALUE : KEPT_MAX; }
+    JsonProblems(boolean keepsAll) {
+        keptMax = keepsAll ? Integer.MAX_VALUE : KEPT_MAX;
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return problems.isEmpty();
     }
 

@@ -1,12 +1,11 @@
 package dev.trimtab.engine.json;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
@@ -17,6 +16,7 @@ import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,17 +95,23 @@ public final class JsonReader {
     }
 
     /** See {@link FittingReader#readConfiguration}. */
-static Decoded readOfDevice(Instance at, byte[] json) {
-boolean isDamaged = false;
-try { JsonOctets.check(at.path(), json); } catch (FailureException _) { isDamaged = true; }
-byte[] text = isDamaged ? new String(json, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8) : json;
-try (JsonParser parser = JSON.createParser(text)) {
-parser.enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS.mappedFeature());
-return read(at, parser, JsonNodes.ofDevice(parser, isDamaged)::readFitting);
-} catch (IOException e) { throw new UncheckedIOException("reading from memory", e); }
-}
+    static Decoded readOfDevice(Instance at, byte[] json) {
+        boolean isDamaged = false;
+        try {
+            JsonOctets.check(at.path(), json);
+        } catch (FailureException _) {
+            isDamaged = true;
+        }
+        byte[] text = isDamaged ? new String(json, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8) : json;
+        try (JsonParser parser = JSON.createParser(text)) {
+            parser.enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS.mappedFeature());
+            return read(at, parser, JsonNodes.ofDevice(parser, isDamaged)::readFitting);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading from memory", e);
+        }
+    }
 
-/** How the value is made of its tokens. */
+    /** How the value is made of its tokens. */
     @FunctionalInterface
     private interface Reading {
         Decoded of(Instance at) throws IOException;

@@ -24,7 +24,7 @@ final class JsonScalars {
     private final JsonParser parser;
     private final boolean strict;
     private final JsonProblems problems;
-private boolean refusesDamage;
+    private boolean refusesDamage;
 
     JsonScalars(JsonParser parser, boolean strict, JsonProblems problems) {
         this.parser = parser;
@@ -33,9 +33,11 @@ private boolean refusesDamage;
     }
 
     /** From now on, a value with U+FFFD or half a surrogate pair does not fit. */
-void refuseDamage() { refusesDamage = true; }
+    void refuseDamage() {
+        refusesDamage = true;
+    }
 
-/** The token as a violation shows it. */
+    /** The token as a violation shows it. */
     @Nullable String shown() throws IOException {
         return parser.currentToken().isScalarValue() ? parser.getText() : null;
     }
@@ -87,11 +89,12 @@ void refuseDamage() { refusesDamage = true; }
             return null;
         }
         String text = form == JsonForm.EMPTY ? "[null]" : parser.getText();
-        if (refusesDamage && text.codePoints().anyMatch(c -> c == 0xFFFD || Character.getType(c) == Character.SURROGATE)) {
-problems.add(place, FittingReader.UNREADABLE, null, "the device sends a byte in it that is no UTF-8");
-return null;
-}
-if (Mask.isWritten(schema, text)) {
+        if (refusesDamage
+                && text.codePoints().anyMatch(c -> c == 0xFFFD || Character.getType(c) == Character.SURROGATE)) {
+            problems.add(place, FittingReader.UNREADABLE, null, "the device sends a byte in it that is no UTF-8");
+            return null;
+        }
+        if (Mask.isWritten(schema, text)) {
             return Mask.KEPT;
         }
         try {

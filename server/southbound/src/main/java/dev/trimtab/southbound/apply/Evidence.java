@@ -37,8 +37,12 @@ public record Evidence(
 
     /** What is known of a plan without reading the backend. */
     public static Evidence of(Plan plan) {
-        List<Path> unwritten = plan.reads().attributed().stream().filter(node -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, node)) && !Nodes.at(plan.to(), node).isEmpty()).toList();
-return new Evidence(List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), false);
+        List<Path> unwritten = plan.reads().attributed().stream()
+                .filter(node -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, node))
+                        && !Nodes.at(plan.to(), node).isEmpty())
+                .toList();
+        return new Evidence(
+                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), false);
     }
 
     public Evidence and(Evidence later) {
@@ -69,7 +73,8 @@ return new Evidence(List.of(), unwritten, plan.leftBehind(), plan.restoration().
         }
         return isUnread
                         || !unknown.isEmpty()
-                        || leftBehind.containsValue(LeftBehind.NOT_SHOWN) || leftBehind.containsValue(LeftBehind.ATTRIBUTE)
+                        || leftBehind.containsValue(LeftBehind.NOT_SHOWN)
+                        || leftBehind.containsValue(LeftBehind.ATTRIBUTE)
                         || leftBehind.containsValue(LeftBehind.UNRESTORED)
                 ? TargetResult.Status.NOT_VERIFIED
                 : TargetResult.Status.APPLIED;

@@ -6,7 +6,7 @@ public enum LeftBehind {
     NOT_SHOWN("may still be on the device, which does not show it"),
     UNRESTORED("left as it is on the device, since its earlier value is unknown or was refused"),
     ATTRIBUTE("left as it is on the device, where it is deactivated or has another attribute"),
-KEPT("still on the device, although it confirmed the delete");
+    KEPT("still on the device, although it confirmed the delete");
 
     private final String words;
 

@@ -106,21 +106,31 @@ public final class Nodes {
     }
 
     /** The same for any of several paths. */
-public static boolean isWithin(Path path, Set<Path> tops) {
-return !tops.isEmpty() && Stream.iterate(path, at -> !at.isRoot(), Path::parent).anyMatch(at -> tops.contains(at) || tops.contains(list(at)));
-}
+    public static boolean isWithin(Path path, Set<Path> tops) {
+        return !tops.isEmpty()
+                && Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+                        .anyMatch(at -> tops.contains(at) || tops.contains(list(at)));
+    }
 
-/** Whether a path leads into state. The model may lack its end. */
-public static boolean isState(LoadedModel model, Path path) {
-return !path.isRoot() && model.root().descendant(path).map(node -> !node.config()).orElseGet(() -> isState(model, path.parent()));
-}
+    /** Whether a path leads into state. The model may lack its end. */
+    public static boolean isState(LoadedModel model, Path path) {
+        return !path.isRoot()
+                && model.root()
+                        .descendant(path)
+                        .map(node -> !node.config())
+                        .orElseGet(() -> isState(model, path.parent()));
+    }
 
-/** The place of a path from a device; empty if the model lacks it, or a key on the way is missing or does not fit. */
-public static Optional<Instance> instance(LoadedModel model, Path path) {
-try { return Optional.of(PathResolver.logged(model, path)); } catch (FailureException _) { return Optional.empty(); }
-}
+    /** The place of a path from a device; empty if the model lacks it, or a key on the way is missing or does not fit. */
+    public static Optional<Instance> instance(LoadedModel model, Path path) {
+        try {
+            return Optional.of(PathResolver.logged(model, path));
+        } catch (FailureException _) {
+            return Optional.empty();
+        }
+    }
 
-/** A configuration with some edits, which is only for a device. */
+    /** A configuration with some edits, which is only for a device. */
     public static TargetSnapshot edited(TargetSnapshot configuration, List<Edit> edits) {
         return edits.isEmpty()
                 ? configuration
@@ -142,7 +152,8 @@ try { return Optional.of(PathResolver.logged(model, path)); } catch (FailureExce
     public static Optional<Instance> entityAround(LoadedModel model, Path node) {
         return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
                 .skip(1)
-                .filter(path -> !path.hasWildcard()).flatMap(path -> instance(model, path).stream())
+                .filter(path -> !path.hasWildcard())
+                .flatMap(path -> instance(model, path).stream())
                 .filter(Nodes::isEntity)
                 .findFirst();
     }

@@ -426,7 +426,9 @@ public final class DriftWatch implements Controller {
     private void forgetRemovedEntries(TargetSnapshot given)
             throws BackendRefusedException, BackendUnavailableException {
         var device = new DeviceReads(backend);
-        for (Path entry : Maps.filterValues(context.report().leftBehind(), why -> why != LeftBehind.NOT_SHOWN && why != LeftBehind.ATTRIBUTE)
+        for (Path entry : Maps.filterValues(
+                        context.report().leftBehind(),
+                        why -> why != LeftBehind.NOT_SHOWN && why != LeftBehind.ATTRIBUTE)
                 .keySet()) {
             if (!Nodes.isKnown(given.model(), entry)
                     || !device.has(PathResolver.resolve(given.model(), entry), given)) {

@@ -123,13 +123,18 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     }
 
     /** The nodes with an attribute that the change writes in, or whose ordered list it changes. */
-private Stream<String> attributed(Plan plan) {
-return plan.reads().foreign().stream()
-.filter(node -> plan.reads().attributed().contains(node.path()) && plan.places().stream().anyMatch(place -> Nodes.overlap(place, node.path())))
-.map(node -> "! " + node.path() + ": " + node.message() + "; it is left as it is" + (plan.places().contains(Nodes.list(node.path())) && !Nodes.list(node.path()).equals(node.path()) ? ", and entries that move come after it" : ""));
-}
+    private Stream<String> attributed(Plan plan) {
+        return plan.reads().foreign().stream()
+                .filter(node -> plan.reads().attributed().contains(node.path())
+                        && plan.places().stream().anyMatch(place -> Nodes.overlap(place, node.path())))
+                .map(node -> "! " + node.path() + ": " + node.message() + "; it is left as it is"
+                        + (plan.places().contains(Nodes.list(node.path()))
+                                        && !Nodes.list(node.path()).equals(node.path())
+                                ? ", and entries that move come after it"
+                                : ""));
+    }
 
-private Stream<String> released(LoggedChange logged) {
+    private Stream<String> released(LoggedChange logged) {
         return !logged.isImportAt(context.id()) || !logged.lineage().isUndo()
                 ? Stream.empty()
                 : Stream.of("nothing is deleted on the device, since this undoes an import"

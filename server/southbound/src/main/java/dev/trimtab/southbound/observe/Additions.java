@@ -132,7 +132,8 @@ public final class Additions {
     private boolean isConfigured(Match node) {
         SchemaNode schema = node.instance().schema();
         return Nodes.isValue(schema)
-                ? !Nodes.isDefault(schema, node.node()) && !present.isUnfit(node.instance().path())
+                ? !Nodes.isDefault(schema, node.node())
+                        && !present.isUnfit(node.instance().path())
                 : isExact || !mayBeState(schema) || below(node, true).findAny().isPresent();
     }
 

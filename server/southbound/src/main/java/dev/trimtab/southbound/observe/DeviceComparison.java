@@ -101,11 +101,13 @@ public final class DeviceComparison {
         Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
         List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
         var hashed = new HashedLeaves(backend.habits(), check.settings);
-if (scope == Scope.EXCLUSIVE) {
-// No import can take a masked password.
-check.addAdditions(others, added -> check.settings.isStrict(added.path()) || !check.isMasked(added, hashed));
+        if (scope == Scope.EXCLUSIVE) {
+            // No import can take a masked password.
+            check.addAdditions(
+                    others, added -> check.settings.isStrict(added.path()) || !check.isMasked(added, hashed));
         } else {
-            check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), added -> check.settings.isStrict(added.path()));
+            check.addAdditions(
+                    additions.ofOthers(Path.ROOT, check.memory), added -> check.settings.isStrict(added.path()));
         }
         Set<Path> leftovers = check.addLeftovers(comparison, late);
         leftovers.addAll(check.withoutPasswords(hashed));
@@ -128,10 +130,10 @@ check.addAdditions(others, added -> check.settings.isStrict(added.path()) || !ch
     }
 
     private boolean isMasked(Edit edit, HashedLeaves hashed) {
-return hashed.isMasked(PathResolver.logged(given.model(), edit.path()), String.valueOf(edit.before()));
-}
+        return hashed.isMasked(PathResolver.logged(given.model(), edit.path()), String.valueOf(edit.before()));
+    }
 
-private boolean hidesPassword() {
+    private boolean hidesPassword() {
         return memory.paths(DeviceMemory.Kind.HASHED).stream()
                 .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
     }

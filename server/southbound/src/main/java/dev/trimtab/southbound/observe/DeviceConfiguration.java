@@ -1,42 +1,28 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.core.target.catalog.ModelCatalog;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.schema.Existence;
-import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
 /**
  * All that a backend has configured, for a target that is to begin with it.
@@ -65,8 +51,8 @@ public record DeviceConfiguration(
                         backend.habits(), context.connection().drift())
                 .withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
-filter.skipUnfit(present.foreign());
-var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);
+        filter.skipUnfit(present.foreign());
+        var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);
         comparison.add(Path.ROOT);
         DeviceMemory memory = context.memory();
         List<Edit> unseen = new ArrayList<>(comparison.differences());
@@ -76,32 +62,39 @@ var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), L
                                 || present.isUnreadable(edit.path())
                                 || present.isUnfit(edit.path()))));
         // Stored without its attribute, a deactivated node would count as active.
-unseen.removeIf(edit -> present.hasAttribute(edit.path()));
-filter.keep(unseen);
-boolean isIncluded = Nodes.at(context.targets().require(TargetId.SYSTEM).snapshot(), ModelCatalog.entry(model.id())).isEmpty();
-filter.skipMisfits(isIncluded);
-return new DeviceConfiguration(new String(Difference.json(model.root(), filter.rest().root()), StandardCharsets.UTF_8), filter.skipped(), null, context.connection().exclusive());
-}
+        unseen.removeIf(edit -> present.hasAttribute(edit.path()));
+        filter.keep(unseen);
+        boolean isIncluded = Nodes.at(
+                        context.targets().require(TargetId.SYSTEM).snapshot(), ModelCatalog.entry(model.id()))
+                .isEmpty();
+        filter.skipMisfits(isIncluded);
+        return new DeviceConfiguration(
+                new String(Difference.json(model.root(), filter.rest().root()), StandardCharsets.UTF_8),
+                filter.skipped(),
+                null,
+                context.connection().exclusive());
+    }
 
-/** As a configuration of the same target. */
-public TargetSnapshot snapshot(TargetSnapshot like) {
-return Nodes.written(Nodes.empty(like), List.of(new Edit.Put(Path.ROOT, json, null)));
-}
+    /** As a configuration of the same target. */
+    public TargetSnapshot snapshot(TargetSnapshot like) {
+        return Nodes.written(Nodes.empty(like), List.of(new Edit.Put(Path.ROOT, json, null)));
+    }
 
     /** The outermost nodes of a configuration that an import deletes. */
     public List<Match> deleted(TargetSnapshot present) {
-        if (present.root() instanceof DataContainerNode root && root.isEmpty()) { return List.of(); }
-return ImportPlan.onlyIn(present, snapshot(present));
+        if (present.root() instanceof DataContainerNode root && root.isEmpty()) {
+            return List.of();
+        }
+        return ImportPlan.onlyIn(present, snapshot(present));
     }
 
     /** The same for a target in which services have values. */
     public DeviceConfiguration beside(Claims claims, TargetSnapshot present) {
         return claims.isEmpty()
                 ? this
-                : new DeviceConfiguration(ImportedOutput.asRendered(json, present, claims), foreign, basis, isExclusive);
+                : new DeviceConfiguration(
+                        ImportedOutput.asRendered(json, present, claims), foreign, basis, isExclusive);
     }
-
-    
 
     /** The innermost list entry around a node. */
     public static Optional<Path> entry(Path node) {

@@ -1,14 +1,9 @@
 package dev.trimtab.southbound.observe;
 
-import java.util.LinkedHashSet;
-import dev.trimtab.model.Violation;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import dev.trimtab.engine.json.DeviceAttributes;
-import java.util.HashSet;
-import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -16,6 +11,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -23,13 +19,17 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
 public final class DeviceReads {
@@ -46,25 +46,31 @@ public final class DeviceReads {
     private Set<Path> covered = Set.of();
 
     private final Set<Violation> foreign = new LinkedHashSet<>();
-private final Set<Path> attributed = new HashSet<>();
+    private final Set<Path> attributed = new HashSet<>();
 
-public DeviceReads(Backend backend) {
+    public DeviceReads(Backend backend) {
         this.backend = backend;
     }
 
-/** What the reads so far have left out. */
-public List<Violation> foreign() { return List.copyOf(foreign); }
+    /** What the reads so far have left out. */
+    public List<Violation> foreign() {
+        return List.copyOf(foreign);
+    }
 
-/** The nodes that the reads so far have left out because of an attribute. */
-public Set<Path> attributed() { return Collections.unmodifiableSet(attributed); }
+    /** The nodes that the reads so far have left out because of an attribute. */
+    public Set<Path> attributed() {
+        return Collections.unmodifiableSet(attributed);
+    }
 
-/** As {@link PresentTree#of}, and notes what is left out. */
-public PresentTree decode(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
-PresentTree present = PresentTree.of(model, readings, intended);
-foreign.addAll(present.foreign());
-present.foreign().stream().filter(one -> one.rule().equals(DeviceAttributes.RULE)).forEach(one -> attributed.add(one.path()));
-return present;
-}
+    /** As {@link PresentTree#of}, and notes what is left out. */
+    public PresentTree decode(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
+        PresentTree present = PresentTree.of(model, readings, intended);
+        foreign.addAll(present.foreign());
+        present.foreign().stream()
+                .filter(one -> one.rule().equals(DeviceAttributes.RULE))
+                .forEach(one -> attributed.add(one.path()));
+        return present;
+    }
 
     /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
     public List<Reading> at(Instance node) throws BackendRefusedException, BackendUnavailableException {

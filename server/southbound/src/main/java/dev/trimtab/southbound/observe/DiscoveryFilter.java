@@ -69,7 +69,10 @@ public final class DiscoveryFilter {
                     present.served().validator().validateAll(configuration).violations());
             if (offenders.isEmpty()) {
                 return new DeviceConfiguration(
-                        JsonWriter.text(model.root(), withoutStandIns(configuration)), leftOut, present.revision(), false);
+                        JsonWriter.text(model.root(), withoutStandIns(configuration)),
+                        leftOut,
+                        present.revision(),
+                        false);
             }
             configuration = without(configuration, offenders);
         }

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
@@ -22,8 +20,10 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.model.api.EffectiveStatementEquivalent;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.meta.DeclaredStatement;
@@ -32,7 +32,7 @@ import org.opendaylight.yangtools.yang.model.api.meta.DeclaredStatement;
 public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift settings) {
     private static final String CRYPT_HASH = "urn:ietf:params:xml:ns:yang:iana-crypt-hash";
     private static final String NACM = "urn:ietf:params:xml:ns:yang:ietf-netconf-acm";
-private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
+    private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
 
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
     private static final Pattern MASK = Pattern.compile(
@@ -44,23 +44,26 @@ private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
     }
 
     /** The same where the node is known. */
-public static boolean isMask(SchemaNode node, String json) {
-return node.kind() == SchemaNode.Kind.LEAF && isMask(json) && !isAccessRule(node);
-}
+    public static boolean isMask(SchemaNode node, String json) {
+        return node.kind() == SchemaNode.Kind.LEAF && isMask(json) && !isAccessRule(node);
+    }
 
-/** Whether a device shows a mask at a node, in place of its value. */
-public boolean isMasked(Instance at, String json) {
-SchemaNode leaf = at.schema();
-return isMask(leaf, json) && (contains(at) || (leaf.isSecret() && !Nodes.repeatsKey(leaf)));
-}
+    /** Whether a device shows a mask at a node, in place of its value. */
+    public boolean isMasked(Instance at, String json) {
+        SchemaNode leaf = at.schema();
+        return isMask(leaf, json) && (contains(at) || (leaf.isSecret() && !Nodes.repeatsKey(leaf)));
+    }
 
-/** NACM's rules are secret, but no passwords, and {@code *} is their wildcard. Source: RFC 8341, section 3.5.2. */
-private static boolean isAccessRule(SchemaNode leaf) {
-return Stream.iterate(leaf, node -> node.kind() != SchemaNode.Kind.ROOT, node -> Objects.requireNonNull(node.parent()))
-.anyMatch(node -> node.qname().getNamespace().toString().equals(NACM));
-}
+    /** NACM's rules are secret, but no passwords, and {@code *} is their wildcard. Source: RFC 8341, section 3.5.2. */
+    private static boolean isAccessRule(SchemaNode leaf) {
+        return Stream.iterate(
+                        leaf,
+                        node -> node.kind() != SchemaNode.Kind.ROOT,
+                        node -> Objects.requireNonNull(node.parent()))
+                .anyMatch(node -> node.qname().getNamespace().toString().equals(NACM));
+    }
 
-/** Whether a value can be a hash. A text without a digit is some device's mask. */
+    /** Whether a value can be a hash. A text without a digit is some device's mask. */
     public static boolean mayBeHash(String json) {
         return !isMask(json) && json.chars().anyMatch(Character::isDigit);
     }
@@ -107,11 +110,19 @@ return Stream.iterate(leaf, node -> node.kind() != SchemaNode.Kind.ROOT, node ->
                     if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
                         boolean isMask = value instanceof Value.Text(String text) && isMasked(at, '"' + text + '"');
-if (isMask || (contains(at) && !leaf.isKey() && !isAccessRule(leaf))) {
-Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
-TreeEdits.delete(draft, node);
-foreign.add(new Violation(node.path(), "masked", null, "the device shows a mask, and not the value" + (settings.isStrict(path) ? ". It is at a strict path, so a correction deletes it unless you set it" : ""), null));
-}
+                        if (isMask || (contains(at) && !leaf.isKey() && !isAccessRule(leaf))) {
+                            Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
+                            TreeEdits.delete(draft, node);
+                            foreign.add(new Violation(
+                                    node.path(),
+                                    "masked",
+                                    null,
+                                    "the device shows a mask, and not the value"
+                                            + (settings.isStrict(path)
+                                                    ? ". It is at a strict path, so a correction deletes it unless you set it"
+                                                    : ""),
+                                    null));
+                        }
                     }
                 });
         return new PresentTree(TreeEdits.after(draft.finish()), foreign);

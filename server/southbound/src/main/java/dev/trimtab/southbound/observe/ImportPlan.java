@@ -1,27 +1,27 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import dev.trimtab.engine.schema.LoadedModel;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import dev.trimtab.engine.json.JsonWriter;
-import java.util.ArrayList;
-import dev.trimtab.model.Value;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.failure.Failure;
-import java.nio.charset.StandardCharsets;
-import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.southbound.diff.StaleNodes;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.southbound.diff.Nodes;
 
 /**
  * What an import does. Its preview and its commit both come from this.
@@ -31,75 +31,128 @@ import dev.trimtab.southbound.diff.Nodes;
  * @param empty the chosen paths at which the backend has nothing to import
  */
 public record ImportPlan(DeviceConfiguration taken, List<Operation> operations, List<Match> deleted, List<Path> empty) {
-private static final int PATHS_MAX = 100;
+    private static final int PATHS_MAX = 100;
 
-/** Finds the outermost of the paths that a user has chosen. None stands for everything. */
-public static List<Instance> places(TargetSnapshot present, List<Path> paths) {
-if (paths.size() > PATHS_MAX) { throw new Failure.Malformed(Path.ROOT, "an import takes at most " + PATHS_MAX + " paths").asException(); }
-List<Instance> all = paths.stream().map(path -> PathResolver.resolve(present.model(), present.canonical(path))).distinct().toList();
-for (Instance at : all) {
-if (!at.schema().config() || at.schema().isKey()) {
-throw new Failure.Malformed(at.path(), at.path() + (at.schema().config() ? " is a key; import its entry" : " is state, which cannot be imported")).asException();
-}
-}
-return paths.contains(Path.ROOT) ? List.of() : all.stream().filter(at -> all.stream().noneMatch(other -> !other.equals(at) && Nodes.isWithin(at.path(), other.path()))).toList();
-}
+    /** Finds the outermost of the paths that a user has chosen. None stands for everything. */
+    public static List<Instance> places(TargetSnapshot present, List<Path> paths) {
+        if (paths.size() > PATHS_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "an import takes at most " + PATHS_MAX + " paths").asException();
+        }
+        List<Instance> all = paths.stream()
+                .map(path -> PathResolver.resolve(present.model(), present.canonical(path)))
+                .distinct()
+                .toList();
+        for (Instance at : all) {
+            if (!at.schema().config() || at.schema().isKey()) {
+                throw new Failure.Malformed(
+                                at.path(),
+                                at.path()
+                                        + (at.schema().config()
+                                                ? " is a key; import its entry"
+                                                : " is state, which cannot be imported"))
+                        .asException();
+            }
+        }
+        return paths.contains(Path.ROOT)
+                ? List.of()
+                : all.stream()
+                        .filter(at -> all.stream()
+                                .noneMatch(other -> !other.equals(at) && Nodes.isWithin(at.path(), other.path())))
+                        .toList();
+    }
 
-/** Plans the import of some {@link #places}. It is refused if it would delete most of the configuration. */
-public static ImportPlan of(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
-ImportPlan plan = places.isEmpty() ? new ImportPlan(found, List.of(replace(present, Path.ROOT, found.json())), found.deleted(present), List.of()) : partial(found, present, places);
-if (2 * plan.deleted.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(present.root())) {
-throw refusal("the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift " + present.target() + "' lists it; --correct sends it again, and --adopt deletes it");
-}
-return plan;
-}
+    /** Plans the import of some {@link #places}. It is refused if it would delete most of the configuration. */
+    public static ImportPlan of(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
+        ImportPlan plan = places.isEmpty()
+                ? new ImportPlan(
+                        found, List.of(replace(present, Path.ROOT, found.json())), found.deleted(present), List.of())
+                : partial(found, present, places);
+        if (2
+                        * plan.deleted.stream()
+                                .mapToLong(node -> Nodes.leaves(node.node()))
+                                .sum()
+                > Nodes.leaves(present.root())) {
+            throw refusal(
+                    "the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift "
+                            + present.target() + "' lists it; --correct sends it again, and --adopt deletes it");
+        }
+        return plan;
+    }
 
-private static ImportPlan partial(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
-if (found.basis() != null) { throw refusal("an adapter imports all of its objects, since they depend on each other; leave out the paths"); }
-TargetSnapshot device = found.snapshot(present);
-List<Edit> edits = new ArrayList<>();
-List<Path> empty = new ArrayList<>();
-for (Instance at : places) {
-if (device.read(at.id()).isEmpty()) {
-empty.add(at.path());
-edits.add(new Edit.Delete(at.path(), ""));
-} else {
-Stream.concat(Stream.of(new Match(at, device.read(at.id()).orElseThrow())), repeatedKeys(device, at.path()))
-.forEach(node -> edits.add(new Edit.Put(node.instance().path(), JsonWriter.text(node.instance().schema(), node.node()), null)));
-}
-}
-TargetSnapshot after = Nodes.written(present, edits);
-if (found.isExclusive() && !onlyIn(device, after).isEmpty()) {
-throw refusal("the device is exclusive, so a correction would delete what it has outside these paths. Import all of it, or unset connection/exclusive");
-}
-var taken = new DeviceConfiguration(JsonWriter.text(present.model().root(), Nodes.written(Nodes.empty(present), edits).root()),
-found.foreign().stream().filter(one -> places.stream().anyMatch(at -> Nodes.overlap(one.path(), at.path()))).toList());
-List<Operation> operations = edits.stream().distinct().map(edit -> edit instanceof Edit.Put put ? replace(present, put.path(), put.json()) : new Operation.Delete(present.target(), edit.path())).toList();
-return new ImportPlan(taken, operations, onlyIn(present, after), empty);
-}
+    private static ImportPlan partial(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
+        if (found.basis() != null) {
+            throw refusal(
+                    "an adapter imports all of its objects, since they depend on each other; leave out the paths");
+        }
+        TargetSnapshot device = found.snapshot(present);
+        List<Edit> edits = new ArrayList<>();
+        List<Path> empty = new ArrayList<>();
+        for (Instance at : places) {
+            if (device.read(at.id()).isEmpty()) {
+                empty.add(at.path());
+                edits.add(new Edit.Delete(at.path(), ""));
+            } else {
+                Stream.concat(
+                                Stream.of(new Match(at, device.read(at.id()).orElseThrow())),
+                                repeatedKeys(device, at.path()))
+                        .forEach(node -> edits.add(new Edit.Put(
+                                node.instance().path(),
+                                JsonWriter.text(node.instance().schema(), node.node()),
+                                null)));
+            }
+        }
+        TargetSnapshot after = Nodes.written(present, edits);
+        if (found.isExclusive() && !onlyIn(device, after).isEmpty()) {
+            throw refusal(
+                    "the device is exclusive, so a correction would delete what it has outside these paths. Import all of it, or unset connection/exclusive");
+        }
+        var taken = new DeviceConfiguration(
+                JsonWriter.text(
+                        present.model().root(),
+                        Nodes.written(Nodes.empty(present), edits).root()),
+                found.foreign().stream()
+                        .filter(one -> places.stream().anyMatch(at -> Nodes.overlap(one.path(), at.path())))
+                        .toList());
+        List<Operation> operations = edits.stream()
+                .distinct()
+                .map(edit -> edit instanceof Edit.Put put
+                        ? replace(present, put.path(), put.json())
+                        : new Operation.Delete(present.target(), edit.path()))
+                .toList();
+        return new ImportPlan(taken, operations, onlyIn(present, after), empty);
+    }
 
-/** OpenConfig's entries above a node cannot be without the leaves that their keys refer to. */
-private static Stream<Match> repeatedKeys(TargetSnapshot device, Path node) {
-return Stream.iterate(node.parent(), path -> !path.isRoot(), Path::parent)
-.flatMap(entry -> entry.elements().getLast().keys().keySet().stream().map(entry.child("config")::child))
-.flatMap(leaf -> Nodes.at(device, leaf).stream()).filter(Nodes::repeatsKey);
-}
+    /** OpenConfig's entries above a node cannot be without the leaves that their keys refer to. */
+    private static Stream<Match> repeatedKeys(TargetSnapshot device, Path node) {
+        return Stream.iterate(node.parent(), path -> !path.isRoot(), Path::parent)
+                .flatMap(entry ->
+                        entry.elements().getLast().keys().keySet().stream().map(entry.child("config")::child))
+                .flatMap(leaf -> Nodes.at(device, leaf).stream())
+                .filter(Nodes::repeatsKey);
+    }
 
-/** The outermost nodes that only the first configuration has. */
-static List<Match> onlyIn(TargetSnapshot one, TargetSnapshot other) {
-return StaleNodes.of(one, other, Path.ROOT).stream().filter(node -> other.read(node.instance().id()).isEmpty()).toList();
-}
+    /** The outermost nodes that only the first configuration has. */
+    static List<Match> onlyIn(TargetSnapshot one, TargetSnapshot other) {
+        return StaleNodes.of(one, other, Path.ROOT).stream()
+                .filter(node -> other.read(node.instance().id()).isEmpty())
+                .toList();
+    }
 
-private static Operation replace(TargetSnapshot present, Path path, String json) {
-return new Operation.Replace(present.target(), path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
-}
+    private static Operation replace(TargetSnapshot present, Path path, String json) {
+        return new Operation.Replace(
+                present.target(), path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
+    }
 
-private static FailureException refusal(String reason) { return new Failure.FailedPrecondition(reason).asException(); }
+    private static FailureException refusal(String reason) {
+        return new Failure.FailedPrecondition(reason).asException();
+    }
 
-/** What is taken, as somebody may see it: an import takes the secrets too, but does not show them to everybody. */
-public String seen(LoadedModel model, Visibility visibility) {
-Instance root = Instance.root(model);
-NormalizedNode configuration = TreeEdits.decode(model, root, taken.json());
-return new String(JsonWriter.write(root, configuration, JsonWriter.Options.STRICT, visibility, Existence.STORED), StandardCharsets.UTF_8);
-}
+    /** What is taken, as somebody may see it: an import takes the secrets too, but does not show them to everybody. */
+    public String seen(LoadedModel model, Visibility visibility) {
+        Instance root = Instance.root(model);
+        NormalizedNode configuration = TreeEdits.decode(model, root, taken.json());
+        return new String(
+                JsonWriter.write(root, configuration, JsonWriter.Options.STRICT, visibility, Existence.STORED),
+                StandardCharsets.UTF_8);
+    }
 }

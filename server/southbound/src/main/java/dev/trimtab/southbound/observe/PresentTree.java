@@ -1,10 +1,8 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.engine.json.DeviceAttributes;
-import java.util.Set;
-import java.util.HashSet;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
+import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.json.FittingReader;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Instance;
@@ -22,9 +20,11 @@ import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -36,31 +36,35 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /** A backend's configuration, decoded with a model. Immutable. */
 public final class PresentTree {
-private static final String UNREADABLE = FittingReader.UNREADABLE;
+    private static final String UNREADABLE = FittingReader.UNREADABLE;
 
-private final DataTreeSnapshot tree;
-private final List<Violation> foreign;
-private final Set<Path> unreadable = new HashSet<>();
-private final Set<Path> attributed = new HashSet<>();
-private final Set<Path> unfit = new HashSet<>();
+    private final DataTreeSnapshot tree;
+    private final List<Violation> foreign;
+    private final Set<Path> unreadable = new HashSet<>();
+    private final Set<Path> attributed = new HashSet<>();
+    private final Set<Path> unfit = new HashSet<>();
 
-public PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
-this.tree = tree;
-this.foreign = List.copyOf(foreign);
-for (Violation one : foreign) {
-switch (one.rule()) {
-case UNREADABLE -> unreadable.add(one.path());
-case DeviceAttributes.RULE -> attributed.add(one.path());
-default -> unfit.add(one.path());
-}
-}
-}
+    public PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
+        this.tree = tree;
+        this.foreign = List.copyOf(foreign);
+        for (Violation one : foreign) {
+            switch (one.rule()) {
+                case UNREADABLE -> unreadable.add(one.path());
+                case DeviceAttributes.RULE -> attributed.add(one.path());
+                default -> unfit.add(one.path());
+            }
+        }
+    }
 
-/** Everything that fits the model. */
-public DataTreeSnapshot tree() { return tree; }
+    /** Everything that fits the model. */
+    public DataTreeSnapshot tree() {
+        return tree;
+    }
 
-/** What is left out of the tree, each with the reason. */
-public List<Violation> foreign() { return foreign; }
+    /** What is left out of the tree, each with the reason. */
+    public List<Violation> foreign() {
+        return foreign;
+    }
 
     /**
      * Builds the tree from a backend's readings.
@@ -74,13 +78,19 @@ public List<Violation> foreign() { return foreign; }
             try {
                 Path path = CanonicalPaths.of(model, reading.path(), intended);
                 Instance at = PathResolver.logged(model, path);
-Decoded decoded = FittingReader.readConfiguration(at, reading.value());
-decoded.violations().forEach(one -> foreign.add(new Violation(CanonicalPaths.of(model, one.path(), intended), one.rule(), one.value(), one.message(), one.appTag())));
+                Decoded decoded = FittingReader.readConfiguration(at, reading.value());
+                decoded.violations()
+                        .forEach(one -> foreign.add(new Violation(
+                                CanonicalPaths.of(model, one.path(), intended),
+                                one.rule(),
+                                one.value(),
+                                one.message(),
+                                one.appTag())));
                 reading.unreadable()
                         .forEach((node, reason) -> foreign.add(
                                 new Violation(spelled(model, node, intended), UNREADABLE, null, reason, null)));
                 if (decoded.node() != null) {
-                    
+
                     NormalizedNode node = at.schema().isKey()
                             ? ImmutableNodes.leafNode(at.schema().id(), keyOf(at))
                             : CanonicalValues.of(at, decoded.node(), intended);
@@ -91,8 +101,11 @@ decoded.violations().forEach(one -> foreign.add(new Violation(CanonicalPaths.of(
             }
         }
         // Other readings may have brought what is below such a node.
-foreign.stream().filter(one -> one.rule().equals(DeviceAttributes.RULE)).flatMap(one -> Nodes.instance(model, one.path()).stream()).forEach(at -> TreeEdits.delete(draft, at));
-return new PresentTree(
+        foreign.stream()
+                .filter(one -> one.rule().equals(DeviceAttributes.RULE))
+                .flatMap(one -> Nodes.instance(model, one.path()).stream())
+                .forEach(at -> TreeEdits.delete(draft, at));
+        return new PresentTree(
                 TreeEdits.after(draft.finish()), foreign.stream().distinct().toList());
     }
 
@@ -127,22 +140,29 @@ return new PresentTree(
     }
 
     /** Whether the device has something at or above a node that could not be decoded, or that has an attribute. */
-public boolean isUnreadable(Path node) {
-return Nodes.isWithin(node, unreadable) || hasAttribute(node) || hasUnfitKey(node);
-}
+    public boolean isUnreadable(Path node) {
+        return Nodes.isWithin(node, unreadable) || hasAttribute(node) || hasUnfitKey(node);
+    }
 
-/** Whether a node is left out because of an attribute at or above it, such as Junos' {@code inactive}. */
-public boolean hasAttribute(Path node) { return Nodes.isWithin(node, attributed); }
+    /** Whether a node is left out because of an attribute at or above it, such as Junos' {@code inactive}. */
+    public boolean hasAttribute(Path node) {
+        return Nodes.isWithin(node, attributed);
+    }
 
-/** An entry whose key does not fit is reported at its list, and may be any of ours. */
-private boolean hasUnfitKey(Path node) {
-return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
-.filter(entry -> !entry.elements().getLast().keys().isEmpty())
-.anyMatch(entry -> unfit.contains(Nodes.list(entry)) || entry.elements().getLast().keys().keySet().stream().map(Nodes.list(entry)::child).anyMatch(key -> unfit.contains(key) || unreadable.contains(key)));
-}
+    /** An entry whose key does not fit is reported at its list, and may be any of ours. */
+    private boolean hasUnfitKey(Path node) {
+        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+                .filter(entry -> !entry.elements().getLast().keys().isEmpty())
+                .anyMatch(entry -> unfit.contains(Nodes.list(entry))
+                        || entry.elements().getLast().keys().keySet().stream()
+                                .map(Nodes.list(entry)::child)
+                                .anyMatch(key -> unfit.contains(key) || unreadable.contains(key)));
+    }
 
-/** Whether the device has a value at a node that its type does not take. */
-public boolean isUnfit(Path node) { return unfit.contains(node); }
+    /** Whether the device has a value at a node that its type does not take. */
+    public boolean isUnfit(Path node) {
+        return unfit.contains(node);
+    }
 
     /**
      * Whether the device shows a node as configuration. In OpenConfig's lists an entry without {@code config} is only state.

@@ -79,14 +79,19 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
     }
 
     /** A replacement of everything in several parts would empty the device meanwhile. It is sent as deletes and updates, and so is one that would destroy {@link SkippedNodes}. */
-    private Plan operations(Restoration restoration, Claims claims, ChangePlanner.Options options, DeviceReads reads, OptionalReads optional)
+    private Plan operations(
+            Restoration restoration,
+            Claims claims,
+            ChangePlanner.Options options,
+            DeviceReads reads,
+            OptionalReads optional)
             throws BackendRefusedException, BackendUnavailableException {
         var planner = new ChangePlanner(context, term);
-var skipped = new SkippedNodes(context, backend, reads);
+        var skipped = new SkippedNodes(context, backend, reads);
         if (context.connection().exclusive()) {
             Plan plan = planner.exclusive(restoration, reads);
             boolean isSafe = !skipped.areIn(plan, optional);
-if (isSafe && !restoration.route().isWhole()) {
+            if (isSafe && !restoration.route().isWhole()) {
                 return plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to()));
             }
             if (isSafe && parts(plan).size() == 1) {
@@ -94,8 +99,8 @@ if (isSafe && !restoration.route().isWhole()) {
             }
         }
         Plan shared = planner.shared(restoration, claims, options, reads);
-skipped.requireKept(shared);
-return shared;
+        skipped.requireKept(shared);
+        return shared;
     }
 
     /** The Sets that a plan is sent as. */

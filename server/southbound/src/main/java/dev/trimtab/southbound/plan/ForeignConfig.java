@@ -38,7 +38,8 @@ final class ForeignConfig {
         } catch (BackendRefusedException e) {
             return _ -> true;
         }
-        boolean isUnderstood = present.foreign().stream().filter(node -> !present.hasAttribute(node.path()) || Nodes.overlap(node.path(), entry.path()))
+        boolean isUnderstood = present.foreign().stream()
+                .filter(node -> !present.hasAttribute(node.path()) || Nodes.overlap(node.path(), entry.path()))
                 .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
                         || (isOurLeaf(before, node.path()) && !present.hasAttribute(node.path())));
         if (!isUnderstood || !present.configures(entry, device.areExact())) {

@@ -1,10 +1,9 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.engine.json.JsonWriter;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -19,6 +18,7 @@ import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.Updates;
+import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,7 +105,11 @@ final class ListOnDevice {
     private void requireKnown(Path entry) throws BackendRefusedException {
         for (Violation unknown : present.foreign()) {
             if (entry.contains(unknown.path())) {
-                throw cannotMove(list, present.hasAttribute(unknown.path()) ? "its entries have an attribute at " + unknown.path() : "the model does not know " + unknown.path() + " in its entries");
+                throw cannotMove(
+                        list,
+                        present.hasAttribute(unknown.path())
+                                ? "its entries have an attribute at " + unknown.path()
+                                : "the model does not know " + unknown.path() + " in its entries");
             }
         }
     }
@@ -124,8 +128,9 @@ final class ListOnDevice {
         return updates;
     }
 
-    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates) throws BackendRefusedException {
-Instance at = node.instance();
+    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates)
+            throws BackendRefusedException {
+        Instance at = node.instance();
         SchemaNode schema = at.schema();
         if (!schema.config() || unwanted.contains(at.path())) {
             return;
@@ -134,12 +139,14 @@ Instance at = node.instance();
         boolean holdsOthers =
                 node.node() instanceof DataContainerNode && (isOurs || !(at.isEntry() || schema.presence()));
         if (holdsOthers) {
-            for (Match child : PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())) { collect(child, ours, unwanted, updates); }
+            for (Match child : PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())) {
+                collect(child, ours, unwanted, updates);
+            }
         } else if (!isOurs && !Nodes.isDefault(schema, node.node())) {
             if (schema.isSecret() && HashedLeaves.isMask(schema, JsonWriter.text(schema, node.node()))) {
-throw cannotMove(list, "the device shows only a mask at " + at.path());
-}
-updates.add(Updates.of(at, node.node()));
+                throw cannotMove(list, "the device shows only a mask at " + at.path());
+            }
+            updates.add(Updates.of(at, node.node()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
@@ -12,6 +11,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -150,11 +150,13 @@ public final class OwnDeletes {
         if (path.hasWildcard()) {
             return; // a key whose value is "*" would name every entry
         }
-if (Nodes.isWithin(path, device.attributed())) {
-// An undo could not bring the attribute back.
-if (!ChangedPaths.isWithin(path, leftBehind.keySet())) { leftBehind.put(path, LeftBehind.ATTRIBUTE); }
-return;
-}
+        if (Nodes.isWithin(path, device.attributed())) {
+            // An undo could not bring the attribute back.
+            if (!ChangedPaths.isWithin(path, leftBehind.keySet())) {
+                leftBehind.put(path, LeftBehind.ATTRIBUTE);
+            }
+            return;
+        }
         if (Nodes.isValue(at.schema())) {
             boolean isNeeded = others != null
                     && at.schema().mandatory()

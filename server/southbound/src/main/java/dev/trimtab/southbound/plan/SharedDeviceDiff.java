@@ -103,7 +103,8 @@ public final class SharedDeviceDiff {
         var leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
         this.intended = leafLists.addTo(intended, places);
-        this.unwritten = withoutAttributed(hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())));
+        this.unwritten =
+                withoutAttributed(hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())));
         this.cleared = prior.unwanted();
         if (!hasFrom) {
             unwanted.addAll(unwanted(basis));
@@ -163,11 +164,17 @@ public final class SharedDeviceDiff {
     }
 
     /** Written again, such a node might lose its attribute. */
-private TargetSnapshot withoutAttributed(TargetSnapshot configuration) {
-return Nodes.written(configuration, device.attributed().stream().filter(path -> Nodes.instance(configuration.model(), path).isPresent()).<Edit>map(path -> new Edit.Delete(path, "")).toList());
-}
+    private TargetSnapshot withoutAttributed(TargetSnapshot configuration) {
+        return Nodes.written(
+                configuration,
+                device.attributed().stream()
+                        .filter(path ->
+                                Nodes.instance(configuration.model(), path).isPresent())
+                        .<Edit>map(path -> new Edit.Delete(path, ""))
+                        .toList());
+    }
 
-/** The deletes of the leaves whose hash the device still has from the time when it got their present value. */
+    /** The deletes of the leaves whose hash the device still has from the time when it got their present value. */
     private List<Edit> hashed(DeviceMemory memory) throws BackendUnavailableException {
         List<Match> leaves = memory.within(Path.ROOT).stream()
                 .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED)
@@ -385,7 +392,9 @@ return Nodes.written(configuration, device.attributed().stream().filter(path -> 
             return;
         }
 
-        List<Match> order = serviceLists.order(list.path(), entries, present, deleted).stream().filter(entry -> !Nodes.isWithin(entry.instance().path(), device.attributed())).toList();
+        List<Match> order = serviceLists.order(list.path(), entries, present, deleted).stream()
+                .filter(entry -> !Nodes.isWithin(entry.instance().path(), device.attributed()))
+                .toList();
         int inPlace = present.inPlace(order, deleted);
         sendAll(order.subList(0, inPlace).stream()
                 .flatMap(entry -> Nodes.at(unwritten, entry.instance().path()).stream())

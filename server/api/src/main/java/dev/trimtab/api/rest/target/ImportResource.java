@@ -1,38 +1,44 @@
 package dev.trimtab.api.rest.target;
 
-import dev.trimtab.contract.targets.ImportViolationDto;
-import dev.trimtab.api.rest.http.Query;
-import java.util.List;
-import java.util.regex.Pattern;
-import dev.trimtab.engine.failure.Failure;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.contract.targets.ForeignNodeDto;
 import dev.trimtab.contract.targets.ImportPreviewDto;
 import dev.trimtab.contract.targets.ImportProgressDto;
+import dev.trimtab.contract.targets.ImportViolationDto;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.BackendService;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Imports a backend's configuration into its target: {@code /api/v1/targets/{target}/import}. */
 public record ImportResource(BackendService backends, Changes changes) {
-/** A comma inside a key does not end a path. */
-private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*+]|[^,])++");
+    /** A comma inside a key does not end a path. */
+    private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*+]|[^,])++");
 
     public ImportPreviewDto preview(Call<?> call) {
-        BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call), paths(call));
+        BackendService.ImportPreview found =
+                backends.previewImport(call.principal(), call.target(), backend(call), paths(call));
         return new ImportPreviewDto(
                         Objects.requireNonNull(raw(found.json())),
                         each(
                                 found.foreign(),
                                 one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())))
-                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString))).withViolations(Dtos.nullIfEmpty(each(found.notices().brokenAt(call.target()).violations(), one -> new ImportViolationDto(one.path().toString(), one.rule(), one.message())))).withWarnings(Dtos.nullIfEmpty(found.notices().warnings())).withRefusal(found.refusal().isEmpty() ? null : found.refusal());
+                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)))
+                .withViolations(Dtos.nullIfEmpty(each(
+                        found.notices().brokenAt(call.target()).violations(),
+                        one -> new ImportViolationDto(one.path().toString(), one.rule(), one.message()))))
+                .withWarnings(Dtos.nullIfEmpty(found.notices().warnings()))
+                .withRefusal(found.refusal().isEmpty() ? null : found.refusal());
     }
 
     public ImportProgressDto progress(Call<?> call) {
@@ -44,20 +50,31 @@ private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*
         CommitResult result = backends.importing(
                 call.principal(),
                 call.target(),
-                backend(call), paths(call), options.dryRun(),
+                backend(call),
+                paths(call),
+                options.dryRun(),
                 change -> changes.takeOver(call.principal(), change, options));
-        List<String> violations = each(result.notices().brokenAt(call.target()).violations(), one -> "breaks a rule: " + one.path() + ": " + one.message() + " (" + one.rule() + ")");
-changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
+        List<String> violations = each(
+                result.notices().brokenAt(call.target()).violations(),
+                one -> "breaks a rule: " + one.path() + ": " + one.message() + " (" + one.rule() + ")");
+        changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
     }
 
     /** An empty parameter is refused, since it would import everything. */
-static List<Path> paths(Call<?> call) {
-List<Path> paths = PATH.matcher(call.query().text("paths", "/")).results().map(one -> one.group().strip()).filter(text -> !text.isEmpty()).map(text -> Query.path("paths", text)).toList();
-if (paths.isEmpty()) { throw new Failure.Malformed(Path.ROOT, "the parameter paths names no path").asException(); }
-return paths;
-}
+    static List<Path> paths(Call<?> call) {
+        List<Path> paths = PATH.matcher(call.query().text("paths", "/"))
+                .results()
+                .map(one -> one.group().strip())
+                .filter(text -> !text.isEmpty())
+                .map(text -> Query.path("paths", text))
+                .toList();
+        if (paths.isEmpty()) {
+            throw new Failure.Malformed(Path.ROOT, "the parameter paths names no path").asException();
+        }
+        return paths;
+    }
 
-private static String backend(Call<?> call) {
+    private static String backend(Call<?> call) {
         return call.query().text("backend", "");
     }
 }

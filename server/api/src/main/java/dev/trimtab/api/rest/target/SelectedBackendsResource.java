@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.target;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Problems;
@@ -15,6 +14,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendService;
 import java.util.List;
@@ -71,7 +71,7 @@ public record SelectedBackendsResource(
         Principal principal = call.principal();
         WriteOptions options = changes.options(call);
         String backend = call.query().text("backend", "");
-List<Path> paths = ImportResource.paths(call);
+        List<Path> paths = ImportResource.paths(call);
         return page(
                 call,
                 true,
@@ -79,7 +79,9 @@ List<Path> paths = ImportResource.paths(call);
                 target -> backends.importing(
                         principal,
                         target,
-                        backend, paths, options.dryRun(),
+                        backend,
+                        paths,
+                        options.dryRun(),
                         change -> commit(principal, target, change, options)));
     }
 

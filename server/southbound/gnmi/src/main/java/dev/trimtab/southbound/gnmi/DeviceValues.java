@@ -147,16 +147,21 @@ record DeviceValues(DevicePaths paths) {
     }
 
     /** A leaf whose value cannot be decoded is named, and does not spoil the others. */
-private Reading reading(Path path, Update update) throws CodecException {
-try {
-return new Reading(path, unwrapped(path, GnmiValues.decode(update.getVal())));
-} catch (CodecException e) {
-if (paths.schema(path).filter(node -> node.children().isEmpty()).isEmpty()) { throw e; }
-return new Reading(Path.ROOT, new Value.Json(bytes(JSON.createObjectNode()), true), Map.of(path, String.valueOf(e.getMessage())));
-}
-}
+    private Reading reading(Path path, Update update) throws CodecException {
+        try {
+            return new Reading(path, unwrapped(path, GnmiValues.decode(update.getVal())));
+        } catch (CodecException e) {
+            if (paths.schema(path).filter(node -> node.children().isEmpty()).isEmpty()) {
+                throw e;
+            }
+            return new Reading(
+                    Path.ROOT,
+                    new Value.Json(bytes(JSON.createObjectNode()), true),
+                    Map.of(path, String.valueOf(e.getMessage())));
+        }
+    }
 
-/** Such devices do not wrap what they stream. */
+    /** Such devices do not wrap what they stream. */
     private Value unwrapped(Path path, Value value) {
         if (!paths.profile().wrapsValues()
                 || path.isRoot()

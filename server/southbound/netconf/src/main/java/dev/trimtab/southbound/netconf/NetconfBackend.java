@@ -136,8 +136,8 @@ final class NetconfBackend implements Backend {
             var filter = new SubtreeFilter(xml.root());
             places.forEach(filter::add);
             DataNode tree = xml.read(connection.reader().running(filter.xml(xml)));
-// The value at a path would lack the attributes above it.
-return readings(tree, at.isRoot() || tree.hasAttributes() ? Path.ROOT : at);
+            // The value at a path would lack the attributes above it.
+            return readings(tree, at.isRoot() || tree.hasAttributes() ? Path.ROOT : at);
         } catch (RpcException | UnwritableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.netconf;
 
-import dev.trimtab.southbound.observe.PresentTree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +21,7 @@ import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
 import dev.trimtab.southbound.netconf.xml.XmlText;
+import dev.trimtab.southbound.observe.PresentTree;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,7 @@ class EditsTest {
               leaf name { type string; }
               leaf link { type instance-identifier; }
               anydata extra;
+              list filter { key "choice-ident choice-value"; leaf choice-ident { type enumeration { enum upto; } } leaf choice-value { type string; } }
               list rule { key id; ordered-by user; leaf id { type string; } }
               leaf-list hop { type string; ordered-by user; }
               list port {
@@ -46,7 +47,7 @@ class EditsTest {
                 action reset { input { leaf why { type string; } } output { leaf count { type uint8; } } }
               }
             }""", true))));
-static final XmlData CODEC = new XmlData(MODEL);
+    static final XmlData CODEC = new XmlData(MODEL);
     private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
 
     static BackendChange update(String path, String json) {
@@ -153,17 +154,32 @@ static final XmlData CODEC = new XmlData(MODEL);
     }
 
     @Test
-void deactivatedNodesAreNamedAndNeverMoved() throws IOException {
-String xml = "<name xmlns:j='urn:j' j:changed-seconds='1'>r1</name><rule inactive='inactive'><id>a</id></rule><rule><id>b</id></rule><hop>x</hop><hop odd='1'>y</hop>";
+    void deactivatedNodesAreNamedAndNeverMoved() throws IOException {
+        String xml =
+                "<name xmlns:j='urn:j' j:changed-seconds='1'>r1</name><rule inactive='inactive'><id>a</id></rule><rule><id>b</id></rule><hop>x</hop><hop odd='1'>y</hop>";
 
-PresentTree present = PresentTree.of(MODEL, NetconfBackend.readings(CODEC.read(data(xml)), Path.ROOT), null);
+        PresentTree present = PresentTree.of(MODEL, NetconfBackend.readings(CODEC.read(data(xml)), Path.ROOT), null);
 
-assertThat(present.foreign()).map(one -> one.path() + " " + one.rule()).containsExactly("/rule[id=a] attribute", "/hop attribute");
-var move = new BackendChange(1, List.of(Path.parse("/rule[id=a]")), List.of(), update("/rule[id=a]", "{}").updates());
-assertThatThrownBy(() -> edits(move, xml)).hasMessageContaining("attributes");
-}
+        assertThat(present.foreign())
+                .map(one -> one.path() + " " + one.rule())
+                .containsExactly("/rule[id=a] attribute", "/hop attribute");
+        var move = new BackendChange(
+                1,
+                List.of(Path.parse("/rule[id=a]")),
+                List.of(),
+                update("/rule[id=a]", "{}").updates());
+        assertThatThrownBy(() -> edits(move, xml)).hasMessageContaining("attributes");
+    }
 
-@Test
+    @Test
+    void oneElementOfJunosGivesTwoKeys() throws IOException {
+        assertThat(JsonData.at(CODEC.read(data("<filter><odd/><upto>/24</upto></filter>")), Path.parse("/filter"))
+                        .orElseThrow())
+                .asString(UTF_8)
+                .isEqualTo("[{\"m:choice-ident\":\"upto\",\"m:choice-value\":\"/24\",\"odd\":{}}]");
+    }
+
+    @Test
     void undeclaredPrefixesUnfitValuesAndUnknownNodesAreRead() throws IOException {
         DataNode tree = CODEC.read(data(
                 "<port xmlns='urn:m'><id> own:red </id><speed>fast</speed><speed xmlns='urn:other'>1</speed></port>"));

@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.netconf.data;
 
-import dev.trimtab.engine.json.DeviceAttributes;
 import com.google.common.collect.Maps;
+import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.InvalidValueException;
@@ -30,8 +30,8 @@ public final class DataNode {
     private final Map<SchemaNode, Map<List<String>, DataNode>> children;
     private final Set<String> unknown;
     private boolean isUnreadable;
-/** Those that may change its meaning. */
-private Map<String, String> attributes = Map.of();
+    /** Those that may change its meaning. */
+    private Map<String, String> attributes = Map.of();
 
     /** @param value of a leaf as RFC 7951 spells it, of anydata its JSON, and otherwise empty */
     DataNode(SchemaNode schema, String value) {
@@ -49,21 +49,27 @@ private Map<String, String> attributes = Map.of();
     }
 
     /** Takes the attributes of its element. */
-DataNode with(Map<String, String> all) {
-if (!all.isEmpty() && schema.config() && attributes.isEmpty()) {
-attributes = Map.copyOf(Maps.filterEntries(all, one -> !DeviceAttributes.isHarmless(one.getKey(), one.getValue())));
-}
-return this;
-}
+    DataNode with(Map<String, String> all) {
+        if (!all.isEmpty() && schema.config() && attributes.isEmpty()) {
+            attributes = Map.copyOf(
+                    Maps.filterEntries(all, one -> !DeviceAttributes.isHarmless(one.getKey(), one.getValue())));
+        }
+        return this;
+    }
 
-Map<String, String> attributes() { return attributes; }
+    Map<String, String> attributes() {
+        return attributes;
+    }
 
-/** Whether it, or a node below it, has an attribute that may change its meaning. */
-public boolean hasAttributes() {
-return !attributes.isEmpty() || children.values().stream().flatMap(group -> group.values().stream()).anyMatch(DataNode::hasAttributes);
-}
+    /** Whether it, or a node below it, has an attribute that may change its meaning. */
+    public boolean hasAttributes() {
+        return !attributes.isEmpty()
+                || children.values().stream()
+                        .flatMap(group -> group.values().stream())
+                        .anyMatch(DataNode::hasAttributes);
+    }
 
-static boolean hasValue(SchemaNode schema) {
+    static boolean hasValue(SchemaNode schema) {
         return schema.kind() == Kind.LEAF || schema.kind() == Kind.LEAF_LIST || schema.kind() == Kind.ANYDATA;
     }
 
@@ -96,7 +102,10 @@ static boolean hasValue(SchemaNode schema) {
     }
 
     boolean hasUnknownBelow() {
-        return isUnreadable || !unknown.isEmpty() || !attributes.isEmpty() || children().anyMatch(DataNode::hasUnknownBelow);
+        return isUnreadable
+                || !unknown.isEmpty()
+                || !attributes.isEmpty()
+                || children().anyMatch(DataNode::hasUnknownBelow);
     }
 
     /** The children with a name that can be shown. A leaf-list is one value, and an entry needs its keys. */
@@ -225,7 +234,7 @@ static boolean hasValue(SchemaNode schema) {
         if (first != null && !hasValue(first.schema)) {
             child.children().forEach(first::add);
             first.unknown.addAll(child.unknown);
-first.with(child.attributes);
+            first.with(child.attributes);
         }
     }
 

@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.netconf.data;
 
-import java.util.List;
-import java.util.Collection;
-import java.util.Map;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +10,9 @@ import dev.trimtab.model.Path;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Nodes from and to the JSON of RFC 7951, which the port to backends has. */
@@ -103,15 +103,17 @@ public final class JsonData {
     }
 
     /** Source: RFC 7952, sections 5.2.3 and 5.2.4. */
-private static void writeAttributes(DataNode parent, SchemaNode member, JsonGenerator out) throws IOException {
-Collection<DataNode> values = parent.instances(member).values();
-if (DataNode.hasValue(member) && values.stream().anyMatch(one -> !one.attributes().isEmpty())) {
-List<Map<String, String>> all = values.stream().map(DataNode::attributes).toList();
-out.writeObjectField("@" + member.qualifiedName(), member.kind() == Kind.LEAF_LIST ? all : all.getFirst());
-}
-}
+    private static void writeAttributes(DataNode parent, SchemaNode member, JsonGenerator out) throws IOException {
+        Collection<DataNode> values = parent.instances(member).values();
+        if (DataNode.hasValue(member)
+                && values.stream().anyMatch(one -> !one.attributes().isEmpty())) {
+            List<Map<String, String>> all =
+                    values.stream().map(DataNode::attributes).toList();
+            out.writeObjectField("@" + member.qualifiedName(), member.kind() == Kind.LEAF_LIST ? all : all.getFirst());
+        }
+    }
 
-private static void write(DataNode node, JsonGenerator out) throws IOException {
+    private static void write(DataNode node, JsonGenerator out) throws IOException {
         switch (node.schema().kind()) {
             case ANYDATA -> out.writeRawValue(node.value());
             case LEAF, LEAF_LIST -> {
@@ -124,12 +126,14 @@ private static void write(DataNode node, JsonGenerator out) throws IOException {
             }
             case ROOT, CONTAINER, LIST -> {
                 out.writeStartObject();
-if (!node.attributes().isEmpty()) { out.writeObjectField("@", node.attributes()); }
+                if (!node.attributes().isEmpty()) {
+                    out.writeObjectField("@", node.attributes());
+                }
                 for (SchemaNode member : node.members()) {
                     if (!node.readable(member).isEmpty()) {
                         out.writeFieldName(member.qualifiedName());
                         writeMember(node, member, out);
-writeAttributes(node, member, out);
+                        writeAttributes(node, member, out);
                     }
                 }
                 for (String name : node.unknown()) {

@@ -46,7 +46,9 @@ public final class XmlData {
             String name = lacksNamespace ? element.name() : values.module(element.namespace()) + ":" + element.name();
             SchemaNode child = schema.child(name);
             if (child == null) {
-                node.unknown().add(name);
+                if (!readChoiceKeys(node, element)) {
+                    node.unknown().add(name);
+                }
             } else if (DataNode.hasValue(child) && element.everything().anyMatch(XmlElement::isDamaged)) {
                 node.add(DataNode.unreadable(child, element.text()));
             } else {
@@ -55,10 +57,29 @@ public final class XmlData {
                             case LEAF, LEAF_LIST -> values.read(child, element.text(), element.scope());
                             case ANYDATA ->
                                 new DataNode(child, withoutSchema(element).toString());
-}).with(element.attributes()));
+                        })
+                        .with(element.attributes()));
             }
         }
         return node;
+    }
+
+    /** Junos' own XML has one element, such as a route filter's {@code upto}, where its YANG has two keys: that name, and its text. */
+    private static boolean readChoiceKeys(DataNode entry, XmlElement element) {
+        SchemaNode name = entry.schema().child("choice-ident");
+        SchemaNode value = entry.schema().child("choice-value");
+        if (name == null
+                || value == null
+                || !element.namespace().isEmpty()
+                || !element.children().isEmpty()
+                || element.isDamaged()
+                || !entry.instances(name).isEmpty()
+                || !name.type().takes(element.name())) {
+            return false;
+        }
+        entry.add(new DataNode(name, element.name()).with(element.attributes()));
+        entry.add(new DataNode(value, element.text().strip()));
+        return true;
     }
 
     private static JsonNode withoutSchema(XmlElement element) {

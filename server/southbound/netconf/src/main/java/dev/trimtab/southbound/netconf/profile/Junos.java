@@ -20,6 +20,8 @@ record Junos(boolean isNative) implements Profile {
     private static final String ANNOTATIONS = "http://xml.juniper.net/junos/";
     private static final Pattern MODULE_NAMESPACE =
             Pattern.compile("(<[\\w.-]+) xmlns=\"http://yang\\.juniper\\.net/[\\w-]+/conf/[^\"]*\"");
+    private static final Pattern CHOICE_KEYS =
+            Pattern.compile("<choice-ident>([\\w-]+)</choice-ident><choice-value(?:/>|>([^<]*)</choice-value>)");
     private static final Pattern RESULTS = Pattern.compile("</?(commit-results|routing-engine)( [^<>]*)?>");
 
     @Override
@@ -73,7 +75,11 @@ record Junos(boolean isNative) implements Profile {
 
     @Override
     public String request(String operation) {
-        return isNative ? MODULE_NAMESPACE.matcher(operation).replaceAll("$1") : operation;
+        return isNative
+                ? CHOICE_KEYS
+                        .matcher(MODULE_NAMESPACE.matcher(operation).replaceAll("$1"))
+                        .replaceAll("<$1>$2</$1>")
+                : operation;
     }
 
     /** Commit and validate answer for each routing engine, in elements that some releases do not close, and not always with {@code ok}. */

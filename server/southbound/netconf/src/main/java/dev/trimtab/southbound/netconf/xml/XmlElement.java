@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param attributes by their names as written, with any prefix
  */
 public record XmlElement(
-        String namespace, String name, String text, boolean isDamaged, List<XmlElement> children, Scope scope, Map<String, String> attributes) {
+        String namespace,
+        String name,
+        String text,
+        boolean isDamaged,
+        List<XmlElement> children,
+        Scope scope,
+        Map<String, String> attributes) {
     /** The namespaces that an element declares, by their prefixes. */
     public record Scope(
             Map<String, String> declared, @Nullable Scope outer) {
@@ -56,7 +62,8 @@ public record XmlElement(
                 text,
                 false,
                 children.stream().map(XmlElement::asShown).toList(),
-                scope, Map.of());
+                scope,
+                Map.of());
     }
 
     /** The first of some elements, with the children of all. */

@@ -75,7 +75,7 @@ public final class XmlReader {
         }
         XmlElement.Scope scope = scope(outer);
         var name = in.getName();
-Map<String, String> attributes = attributes();
+        Map<String, String> attributes = attributes();
         var text = new StringBuilder();
         List<XmlElement> children = new ArrayList<>();
         while (in.next() != XMLStreamConstants.END_ELEMENT) {
@@ -91,16 +91,20 @@ Map<String, String> attributes = attributes();
                 name.getLocalPart(),
                 content.replace(XmlDecoder.DAMAGE, '\uFFFD'),
                 content.indexOf(XmlDecoder.DAMAGE) >= 0,
-                List.copyOf(children), scope, attributes); }
+                List.copyOf(children),
+                scope,
+                attributes);
+    }
 
-private Map<String, String> attributes() {
-Map<String, String> attributes = new HashMap<>();
-for (int i = 0; i < in.getAttributeCount(); i++) {
-String prefix = in.getAttributeName(i).getPrefix();
-attributes.put((prefix.isEmpty() ? "" : prefix + ":") + in.getAttributeLocalName(i), in.getAttributeValue(i));
-}
-return Map.copyOf(attributes);
-}
+    private Map<String, String> attributes() {
+        Map<String, String> attributes = new HashMap<>();
+        for (int i = 0; i < in.getAttributeCount(); i++) {
+            String prefix = in.getAttributeName(i).getPrefix();
+            attributes.put(
+                    (prefix.isEmpty() ? "" : prefix + ":") + in.getAttributeLocalName(i), in.getAttributeValue(i));
+        }
+        return Map.copyOf(attributes);
+    }
 
     private XmlElement.Scope scope(XmlElement.Scope outer) {
         Map<String, String> declared = new HashMap<>();
