@@ -80,7 +80,7 @@ export class BackendPage {
   protected readonly additions = computed<Edit[]>(() => (this.compared()?.additions ?? []).map(edit => ({ ...edit, target: this.target() })));
   protected readonly edits = computed<Edit[]>(() => (this.compared()?.edits ?? []).map(edit => ({ ...edit, target: this.target() })));
   /** What somebody asked for to import it, with what it consists of in words. */
-  protected readonly found = linkedSignal<string, (Found & { parts: string[] }) | null>({ source: this.target, computation: () => null });
+  protected readonly found = linkedSignal<string, (Found & { parts: string[]; paths?: string }) | null>({ source: this.target, computation: () => null });
 
   private readonly write = writeAccess(this.target, signal([]));
   protected readonly mayWrite = computed(() => this.write() === 'all');
@@ -108,8 +108,9 @@ export class BackendPage {
       })
       .sort((a, b) => a.name.localeCompare(b.name)),
   );
+  protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
-  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : (this.connection().drift ?? 'correct')]);
+  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : (this.connection().drift ?? 'correct')]);
   protected readonly pace = computed(() => {
     const seconds = this.connection()['drift-interval'] ?? 300;
     return seconds % 60 ? `every ${seconds} seconds` : seconds === 60 ? 'every minute' : `every ${seconds / 60} minutes`;
@@ -123,17 +124,25 @@ export class BackendPage {
     refresh(() => this.drift.reload(), DRIFT_PACE);
   }
 
-  protected look(): Promise<boolean> {
+  protected manage(): Promise<boolean> {
     return this.attempt.run(async () => {
-      const found = await this.api.found(this.target());
-      this.found.set({ ...found, parts: partsOf(found.configuration) });
+      await this.basket.add([{ operation: 'delete', target: SYSTEM, path: `${this.entry().path}/connection/observe-only` }]);
+      await this.router.navigate(['/changes']);
     });
   }
 
-  /** All that the backend has, as the configuration of the target. */
+  protected look(chosen: string): Promise<boolean> {
+    return this.attempt.run(async () => {
+      const paths = chosen.trim() || undefined;
+      const found = await this.api.found(this.target(), paths);
+      this.found.set({ ...found, paths, parts: partsOf(found.configuration) });
+    });
+  }
+
+  /** What the preview shows, as the configuration of the target. */
   protected import(): Promise<boolean> {
     return this.attempt.run(async () => {
-      await this.api.import(this.target());
+      await this.api.import(this.target(), this.found()?.paths);
       await this.router.navigate(['/targets', this.target()]);
     });
   }

@@ -164,6 +164,7 @@ paths:
       summary: Preview the import of a backend's configuration
       parameters:
         - &import-backend {name: backend, in: query, description: Which of the target's backends; needed where it has several., schema: {type: string, maxLength: 63}}
+        - &import-paths {name: paths, in: query, description: 'Imports only these paths of a device, separated by commas. At most 100, without wildcards.', schema: {type: string}}
       responses:
         <<: *read-one
         '200':
@@ -175,11 +176,24 @@ paths:
                 type: object
                 required: [configuration, foreign]
                 properties:
-                  configuration: {type: object, description: What would become the configuration., additionalProperties: true}
+                  configuration: {type: object, description: What would become the configuration at the chosen paths., additionalProperties: true}
+                  refusal: {type: string, description: Why the import would be refused.}
+                  violations:
+                    type: array
+                    description: 'The violations that the target has after the import. At most 1,000; a warning has their number.'
+                    items:
+                      title: ImportViolation
+                      type: object
+                      required: [path, rule, message]
+                      properties:
+                        path: {type: string}
+                        rule: {type: string}
+                        message: {type: string}
+                  warnings: {type: array, items: {type: string}}
                   deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend does not have them.', items: {type: string}}
                   foreign:
                     type: array
-                    description: 'What does not fit the model: nodes that it does not have, and entries that lack something mandatory. It stays on the backend.'
+                    description: 'What is skipped: nodes that the model lacks, values of a wrong type, masks, and nodes with an attribute. It stays on the backend.'
                     items:
                       title: ForeignNode
                       type: object
@@ -193,7 +207,7 @@ paths:
       operationId: importConfiguration
       x-right: guarded-change
       tags: [targets]
-      summary: Import a backend's whole configuration
+      summary: Import a backend's configuration
       parameters:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -204,6 +218,7 @@ paths:
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - *import-backend
+        - *import-paths
       responses: *write
   /api/v1/targets/{target}/import/progress:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -283,6 +298,7 @@ paths:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
         - *import-backend
+        - *import-paths
       responses: *backend-outcomes
   /api/v1/targets/{target}/url:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -771,6 +787,9 @@ components:
         last-contact: {type: string, format: date-time}
         term: {type: string}
         master-arbitration: {type: boolean, description: 'Whether the backend checks the term of each change, so that it refuses a former leader.'}
+        observe-only: {type: boolean, description: True if the device is only observed.}
+        subscription-error: {type: string, description: Why a connected backend reports no state.}
+        unsaved: {type: string, description: Why a restart of the device would lose changes.}
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.

@@ -26,10 +26,12 @@ import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,11 +78,20 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
     private boolean netconf;
 
+    @Option(names = "--observe-only", description = "never writes to the new target, and imports it periodically")
+    private boolean observes;
+
     @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, if the target has several")
     private String backend = "";
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "imports only this path, such as /system/ntp; can be repeated")
+    private List<String> paths = new ArrayList<>();
 
     @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
@@ -105,6 +116,10 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (observes && address.isEmpty()) {
+            throw new WrongInputException(
+                    "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
+        }
         if (netconf && address.isEmpty()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
@@ -116,6 +131,7 @@ public final class ImportCommand implements Callable<Integer> {
         try (ApiClient api = server.connect()) {
             if (selector.isGiven()) {
                 var call = Call.of(TargetsApi.IMPORT_SELECTED)
+                        .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .filter("dry-run", dryRun ? "true" : "");
                 return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
@@ -135,10 +151,20 @@ public final class ImportCommand implements Callable<Integer> {
                         () -> new Lines()
                                 .addEach("{}", configuration)
                                 .addAll(left(found))
+                                .addAll(found.violationsOrEmpty().stream()
+                                        .map(one -> Plain.line(
+                                                "breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
+                                        .toList())
+                                .addEach("warning: {}", found.warningsOrEmpty())
                                 .toList());
-                return ExitCode.OK;
+                String refusal = found.refusalOr("");
+                if (!refusal.isEmpty()) {
+                    terminal.err().println(Plain.line("the import would be refused: {}", refusal));
+                }
+                return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
             }
             var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
+                    .query("paths", chosenPaths())
                     .filter("backend", backend)
                     .longerBy(UNLIMITED);
             JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
@@ -192,6 +218,10 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
+    private @Nullable String chosenPaths() {
+        return paths.isEmpty() ? null : String.join(",", paths);
+    }
+
     private TargetSettingsDto settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
@@ -206,6 +236,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
         if (port != 0) {
             connection.put("port", port);
+        }
+        if (observes) {
+            connection.put("observe-only", true);
         }
         if (plain) {
             connection.put("tls", false);
@@ -228,6 +261,7 @@ public final class ImportCommand implements Callable<Integer> {
         for (int i = 1; ; i++) {
             try {
                 return Call.of(TargetsApi.PREVIEW_IMPORT, target)
+                        .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .longerBy(UNLIMITED)
                         .json(api);

@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A server with one target, whose device somebody else has configured. JSON is written with single quotes. */
 final class ConfiguredRouter implements AutoCloseable {
@@ -164,18 +165,28 @@ final class ConfiguredRouter implements AutoCloseable {
         return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
     }
 
-    CommitResult importAll() {
-        var service = new BackendService(
+    BackendService service() {
+        return new BackendService(
                 southbound,
                 new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING),
                 server.service());
-        return delivered(service.importing(
-                TestServer.ADMIN,
-                ROUTER,
-                "",
-                false,
-                change -> server.service()
-                        .commit(new Command(TestServer.ADMIN, change.operations()).withLineages(change.lineages()))));
+    }
+
+    CommitResult importAll() {
+        return importOnly("/");
+    }
+
+    CommitResult importOnly(String... paths) {
+        return delivered(service()
+                .importing(
+                        TestServer.ADMIN,
+                        ROUTER,
+                        "",
+                        Stream.of(paths).map(Path::parse).toList(),
+                        false,
+                        change -> server.service()
+                                .commit(new Command(TestServer.ADMIN, change.operations())
+                                        .withLineages(change.lineages()))));
     }
 
     /** Waits for the device's answer, unless it is away. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
@@ -15,6 +16,7 @@ import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +89,23 @@ public final class JsonReader {
         JsonOctets.check(at.path(), json);
         try (JsonParser parser = JSON.createParser(json)) {
             return read(at, parser, new JsonNodes(parser, false, Content.ALL, null)::readFitting);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading from memory", e);
+        }
+    }
+
+    /** See {@link FittingReader#readConfiguration}. */
+    static Decoded readOfDevice(Instance at, byte[] json) {
+        boolean isDamaged = false;
+        try {
+            JsonOctets.check(at.path(), json);
+        } catch (FailureException _) {
+            isDamaged = true;
+        }
+        byte[] text = isDamaged ? new String(json, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8) : json;
+        try (JsonParser parser = JSON.createParser(text)) {
+            parser.enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS.mappedFeature());
+            return read(at, parser, JsonNodes.ofDevice(parser, isDamaged)::readFitting);
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory", e);
         }

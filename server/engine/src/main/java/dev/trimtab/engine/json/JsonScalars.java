@@ -24,11 +24,17 @@ final class JsonScalars {
     private final JsonParser parser;
     private final boolean strict;
     private final JsonProblems problems;
+    private boolean refusesDamage;
 
     JsonScalars(JsonParser parser, boolean strict, JsonProblems problems) {
         this.parser = parser;
         this.strict = strict;
         this.problems = problems;
+    }
+
+    /** From now on, a value with U+FFFD or half a surrogate pair does not fit. */
+    void refuseDamage() {
+        refusesDamage = true;
     }
 
     /** The token as a violation shows it. */
@@ -83,6 +89,11 @@ final class JsonScalars {
             return null;
         }
         String text = form == JsonForm.EMPTY ? "[null]" : parser.getText();
+        if (refusesDamage
+                && text.codePoints().anyMatch(c -> c == 0xFFFD || Character.getType(c) == Character.SURROGATE)) {
+            problems.add(place, FittingReader.UNREADABLE, null, "the device sends a byte in it that is no UTF-8");
+            return null;
+        }
         if (Mask.isWritten(schema, text)) {
             return Mask.KEPT;
         }

@@ -68,7 +68,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             context.id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
-        add(Streams.concat(released(logged), restored(plan), leftBehind(plan)), all);
+        add(Streams.concat(released(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
             add(
@@ -120,6 +120,18 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 .filter(one -> Nodes.isValue(one.instance().schema()))
                 .findFirst()
                 .map(one -> JsonWriter.text(one.instance().schema(), one.node()));
+    }
+
+    /** The nodes with an attribute that the change writes in, or whose ordered list it changes. */
+    private Stream<String> attributed(Plan plan) {
+        return plan.reads().foreign().stream()
+                .filter(node -> plan.reads().attributed().contains(node.path())
+                        && plan.places().stream().anyMatch(place -> Nodes.overlap(place, node.path())))
+                .map(node -> "! " + node.path() + ": " + node.message() + "; it is left as it is"
+                        + (plan.places().contains(Nodes.list(node.path()))
+                                        && !Nodes.list(node.path()).equals(node.path())
+                                ? ", and entries that move come after it"
+                                : ""));
     }
 
     private Stream<String> released(LoggedChange logged) {

@@ -133,6 +133,7 @@ public final class Additions {
         SchemaNode schema = node.instance().schema();
         return Nodes.isValue(schema)
                 ? !Nodes.isDefault(schema, node.node())
+                        && !present.isUnfit(node.instance().path())
                 : isExact || !mayBeState(schema) || below(node, true).findAny().isPresent();
     }
 

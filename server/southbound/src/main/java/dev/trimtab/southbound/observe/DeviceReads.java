@@ -3,6 +3,7 @@ package dev.trimtab.southbound.observe;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -10,6 +11,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -17,13 +19,17 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
 public final class DeviceReads {
@@ -39,8 +45,31 @@ public final class DeviceReads {
 
     private Set<Path> covered = Set.of();
 
+    private final Set<Violation> foreign = new LinkedHashSet<>();
+    private final Set<Path> attributed = new HashSet<>();
+
     public DeviceReads(Backend backend) {
         this.backend = backend;
+    }
+
+    /** What the reads so far have left out. */
+    public List<Violation> foreign() {
+        return List.copyOf(foreign);
+    }
+
+    /** The nodes that the reads so far have left out because of an attribute. */
+    public Set<Path> attributed() {
+        return Collections.unmodifiableSet(attributed);
+    }
+
+    /** As {@link PresentTree#of}, and notes what is left out. */
+    public PresentTree decode(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
+        PresentTree present = PresentTree.of(model, readings, intended);
+        foreign.addAll(present.foreign());
+        present.foreign().stream()
+                .filter(one -> one.rule().equals(DeviceAttributes.RULE))
+                .forEach(one -> attributed.add(one.path()));
+        return present;
     }
 
     /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
@@ -58,7 +87,7 @@ public final class DeviceReads {
                 around = around.parent();
             }
         }
-        return PresentTree.of(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
+        return decode(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
     }
 
     /** The device's configuration at some places, and perhaps more, in one exchange. */
@@ -71,7 +100,7 @@ public final class DeviceReads {
             paths = readable(
                     model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
         }
-        return PresentTree.of(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
+        return decode(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
     }
 
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
@@ -136,12 +165,12 @@ public final class DeviceReads {
         for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
             readings.addAll(read(top));
         }
-        return PresentTree.of(intended.model(), readings, intended.root());
+        return decode(intended.model(), readings, intended.root());
     }
 
     /** All that the device has configured, in one request. */
     public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), read(Path.ROOT), intended.root());
+        return decode(intended.model(), read(Path.ROOT), intended.root());
     }
 
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
@@ -160,13 +189,13 @@ public final class DeviceReads {
     /** Whether the device has something that cannot be decoded, and that may be this node. */
     public boolean isUnreadable(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), at(node), intended.root()).isUnreadable(node.path());
+        return decode(intended.model(), at(node), intended.root()).isUnreadable(node.path());
     }
 
     /** Whether the device has a node. */
     public boolean has(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(intended.model(), at(node), intended.root())
+        return decode(intended.model(), at(node), intended.root())
                 .tree()
                 .readNode(node.id())
                 .isPresent();
@@ -176,7 +205,7 @@ public final class DeviceReads {
     public boolean showsSiblings(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         Path parent = node.path().parent();
-        PresentTree present = PresentTree.of(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
+        PresentTree present = decode(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
         return present.tree().readNode(node.id().coerceParent()).isPresent();
     }
 
@@ -188,7 +217,7 @@ public final class DeviceReads {
         }
         try {
             if (!trees.containsKey(around)) {
-                trees.put(around, PresentTree.of(intended.model(), read(around), intended.root()));
+                trees.put(around, decode(intended.model(), read(around), intended.root()));
             }
             return Optional.ofNullable(trees.get(around));
         } catch (BackendRefusedException e) {

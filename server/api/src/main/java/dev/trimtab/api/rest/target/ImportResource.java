@@ -5,26 +5,40 @@ import static dev.trimtab.api.rest.http.Dtos.raw;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.contract.targets.ForeignNodeDto;
 import dev.trimtab.contract.targets.ImportPreviewDto;
 import dev.trimtab.contract.targets.ImportProgressDto;
+import dev.trimtab.contract.targets.ImportViolationDto;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.BackendService;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Imports a backend's configuration into its target: {@code /api/v1/targets/{target}/import}. */
 public record ImportResource(BackendService backends, Changes changes) {
+    /** A comma inside a key does not end a path. */
+    private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*+]|[^,])++");
+
     public ImportPreviewDto preview(Call<?> call) {
-        BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call));
+        BackendService.ImportPreview found =
+                backends.previewImport(call.principal(), call.target(), backend(call), paths(call));
         return new ImportPreviewDto(
                         Objects.requireNonNull(raw(found.json())),
                         each(
                                 found.foreign(),
                                 one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())))
-                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)));
+                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)))
+                .withViolations(Dtos.nullIfEmpty(each(
+                        found.notices().brokenAt(call.target()).violations(),
+                        one -> new ImportViolationDto(one.path().toString(), one.rule(), one.message()))))
+                .withWarnings(Dtos.nullIfEmpty(found.notices().warnings()))
+                .withRefusal(found.refusal().isEmpty() ? null : found.refusal());
     }
 
     public ImportProgressDto progress(Call<?> call) {
@@ -37,9 +51,27 @@ public record ImportResource(BackendService backends, Changes changes) {
                 call.principal(),
                 call.target(),
                 backend(call),
+                paths(call),
                 options.dryRun(),
                 change -> changes.takeOver(call.principal(), change, options));
-        changes.answerWithTransaction(call, result, options);
+        List<String> violations = each(
+                result.notices().brokenAt(call.target()).violations(),
+                one -> "breaks a rule: " + one.path() + ": " + one.message() + " (" + one.rule() + ")");
+        changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
+    }
+
+    /** An empty parameter is refused, since it would import everything. */
+    static List<Path> paths(Call<?> call) {
+        List<Path> paths = PATH.matcher(call.query().text("paths", "/"))
+                .results()
+                .map(one -> one.group().strip())
+                .filter(text -> !text.isEmpty())
+                .map(text -> Query.path("paths", text))
+                .toList();
+        if (paths.isEmpty()) {
+            throw new Failure.Malformed(Path.ROOT, "the parameter paths names no path").asException();
+        }
+        return paths;
     }
 
     private static String backend(Call<?> call) {

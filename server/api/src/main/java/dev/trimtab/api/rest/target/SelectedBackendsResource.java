@@ -14,6 +14,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendService;
 import java.util.List;
@@ -70,6 +71,7 @@ public record SelectedBackendsResource(
         Principal principal = call.principal();
         WriteOptions options = changes.options(call);
         String backend = call.query().text("backend", "");
+        List<Path> paths = ImportResource.paths(call);
         return page(
                 call,
                 true,
@@ -78,6 +80,7 @@ public record SelectedBackendsResource(
                         principal,
                         target,
                         backend,
+                        paths,
                         options.dryRun(),
                         change -> commit(principal, target, change, options)));
     }

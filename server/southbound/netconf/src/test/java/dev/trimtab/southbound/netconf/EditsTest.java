@@ -21,12 +21,13 @@ import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
 import dev.trimtab.southbound.netconf.xml.XmlText;
+import dev.trimtab.southbound.observe.PresentTree;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EditsTest {
-    static final XmlData CODEC = new XmlData(LoadedModel.load(
+    private static final LoadedModel MODEL = LoadedModel.load(
             new ModelDescription(new ModelId("m", "1.0.0"), "", List.of(new YangSource("m.yang", """
             module m {
               yang-version 1.1; namespace urn:m; prefix own;
@@ -36,6 +37,7 @@ class EditsTest {
               leaf name { type string; }
               leaf link { type instance-identifier; }
               anydata extra;
+              list filter { key "choice-ident choice-value"; leaf choice-ident { type enumeration { enum upto; } } leaf choice-value { type string; } }
               list rule { key id; ordered-by user; leaf id { type string; } }
               leaf-list hop { type string; ordered-by user; }
               list port {
@@ -44,7 +46,8 @@ class EditsTest {
                 leaf id { type identityref { base kind; } }
                 action reset { input { leaf why { type string; } } output { leaf count { type uint8; } } }
               }
-            }""", true)))));
+            }""", true))));
+    static final XmlData CODEC = new XmlData(MODEL);
     private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
 
     static BackendChange update(String path, String json) {
@@ -148,6 +151,32 @@ class EditsTest {
         assertThat(JsonData.at(tree, Path.ROOT).orElseThrow())
                 .asString(UTF_8)
                 .isEqualTo("{\"m:address\":[{\"m:ip\":\"::1\"}],\"m:name\":\"fine\"}");
+    }
+
+    @Test
+    void deactivatedNodesAreNamedAndNeverMoved() throws IOException {
+        String xml =
+                "<name xmlns:j='urn:j' j:changed-seconds='1'>r1</name><rule inactive='inactive'><id>a</id></rule><rule><id>b</id></rule><hop>x</hop><hop odd='1'>y</hop>";
+
+        PresentTree present = PresentTree.of(MODEL, NetconfBackend.readings(CODEC.read(data(xml)), Path.ROOT), null);
+
+        assertThat(present.foreign())
+                .map(one -> one.path() + " " + one.rule())
+                .containsExactly("/rule[id=a] attribute", "/hop attribute");
+        var move = new BackendChange(
+                1,
+                List.of(Path.parse("/rule[id=a]")),
+                List.of(),
+                update("/rule[id=a]", "{}").updates());
+        assertThatThrownBy(() -> edits(move, xml)).hasMessageContaining("attributes");
+    }
+
+    @Test
+    void oneElementOfJunosGivesTwoKeys() throws IOException {
+        assertThat(JsonData.at(CODEC.read(data("<filter><odd/><upto>/24</upto></filter>")), Path.parse("/filter"))
+                        .orElseThrow())
+                .asString(UTF_8)
+                .isEqualTo("[{\"m:choice-ident\":\"upto\",\"m:choice-value\":\"/24\",\"odd\":{}}]");
     }
 
     @Test
