@@ -18,10 +18,7 @@ public final class AdapterModel {
     public static LoadedModel load(ModelDescription model) {
         List<YangSource> sources = new ArrayList<>(model.sources());
         new YangResources(AdapterModel.class.getClassLoader())
-                        .implemented("yang/adapter/1.0.0", "trimtab-adapter")
-                        .imported("META-INF/yang", "ietf-yang-types@2013-07-15")
-                        .sources()
-                        .stream()
+                .implemented("yang/adapter/1.0.0", "trimtab-adapter").sources().stream()
                         .filter(source ->
                                 sources.stream().noneMatch(own -> own.fileName().equals(source.fileName())))
                         .toList()
