@@ -19,21 +19,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.IntStream;import java.util.stream.Collectors;
 
 /** The import of a large device, beside a plain client's read and yanglint's validation of the same configuration. */
 final class ImportBench extends gNMIGrpc.gNMIImplBase {
     private static final int LEAVES = 100_000;
     private static final int RUNS = 8;
     private static final double RATIO_MAX = 3;
-    private static final Workload WORKLOAD = Workload.FLAT;
+    
+/** The list is in a container: at the top, yanglint's time grows with the square of its length. */
+private static final String YANG = "module router { namespace urn:router; prefix r; container ports { list port { key name;"
++ " leaf name { type string; } leaf description { type string; } leaf mtu { type uint16; default 1500; } leaf enabled { type boolean; } } } }";
 
-    private final String json = WORKLOAD.json(0, LEAVES / WORKLOAD.leavesPerEntry());
+    private final String json = IntStream.range(0, LEAVES / 4).mapToObj(i -> "{\"name\":\"e" + i + "\",\"description\":\"port " + i + "\",\"mtu\":9000,\"enabled\":true}").collect(Collectors.joining(",", "{\"router:ports\":{\"port\":[", "]}}"));
 
     Row run(Path folder) {
         try (ServerProcess server = Processes.server(folder);
                 var admin = new AdminClient(server)) {
-            Server device = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            admin.send("PUT", "/api/v1/models/router/1.0.0", """
+{"source": [{"file-name": "router.yang", "implemented": true, "text": "%s"}]}""".formatted(YANG));
+Server device = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(this)
                     .build()
                     .start();
@@ -41,8 +46,8 @@ final class ImportBench extends gNMIGrpc.gNMIImplBase {
                 Duration read = ModelsBench.best(() -> plain.get(GetRequest.getDefaultInstance()));
                 Optional<Duration> peer = Yanglint.validate(
                                 List.of(),
-                                List.of(Files.writeString(folder.resolve("flat.yang"), WORKLOAD.yang())),
-                                Files.writeString(folder.resolve("flat.json"), json))
+                                List.of(Files.writeString(folder.resolve("router.yang"), YANG)),
+                                Files.writeString(folder.resolve("router.json"), json))
                         .map(read::plus);
                 double millis = IntStream.range(0, RUNS)
                                 .mapToLong(run -> importNanos(admin, "router" + run, device.getPort()))
@@ -71,7 +76,7 @@ final class ImportBench extends gNMIGrpc.gNMIImplBase {
 
     private static long importNanos(AdminClient admin, String name, int port) {
         admin.send("POST", "/api/v1/targets", """
-        {"name": "%s", "model": "flat", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(name, port));
+        {"name": "%s", "model": "router", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(name, port));
         String target = "/api/v1/targets/" + name;
         awaitComparison(admin, target);
         long start = System.nanoTime();
