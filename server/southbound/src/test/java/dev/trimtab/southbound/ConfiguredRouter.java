@@ -46,7 +46,7 @@ final class ConfiguredRouter implements AutoCloseable {
     static final String ENTRY = "/system/targets/target[name=router]";
     static final String PORT = "/net/port[name=mgmt]";
     private static final Duration LONG = Duration.ofSeconds(60);
-    private static final Models MODELS = TestModels.with("net", """
+    private static final String YANG = """
             module net {
               yang-version 1.1;
               namespace "urn:net";
@@ -64,10 +64,20 @@ final class ConfiguredRouter implements AutoCloseable {
                   leaf enabled { type boolean; default true; }
                   choice address { container dhcp { leaf client { type string; } } leaf fixed { type string; } }
                 }
-                list rule { key id; ordered-by user; leaf id { type string; } leaf action { type string; } }
+                list rule { key id; ordered-by user; leaf id { type word; } leaf action { type word; } }
+                list policy {
+                  key name;
+                  leaf name { type string; }
+                  list term { key id; ordered-by user; leaf id { type word; } leaf action { type word; } }
+                }
               }
+              typedef word { type string { length 1..12; } }
             }
-            """);
+            """;
+
+    /** The devices run 2.0.0, which takes longer words. */
+    private static final Models MODELS =
+            TestModels.versions("net", Map.of("1.0.0", YANG, "2.0.0", YANG.replace("1..12", "1..99")));
 
     final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
     final TestServer server = new TestServer(MODELS);
@@ -91,7 +101,7 @@ final class ConfiguredRouter implements AutoCloseable {
                 return known.again(settings, onSession);
             }
             var device =
-                    new FakeBackend(MODELS.require(new ModelId("net", "1.0.0")).model(), settings, onSession);
+                    new FakeBackend(MODELS.require(new ModelId("net", "2.0.0")).model(), settings, onSession);
             if (address.equals("first")) {
                 device.configure(
                         "/net",

@@ -29,6 +29,7 @@ import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.DevicePlanner;
 import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Migrations;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -231,7 +232,7 @@ final class DeviceDriver implements Driver {
         }
         TimedCommit commit = timer(goal);
         // No note is needed where each new session replaces the whole configuration.
-        boolean isReplaced = commit == null && context.connection().exclusive() && context.correctsDrift();
+        boolean isReplaced = commit == null && DevicePlanner.writesUnread(context) && context.correctsDrift();
         if (!isReplaced && !sent.sending(goal.to())) {
             return new Outcome.Ended();
         }
@@ -333,6 +334,9 @@ final class DeviceDriver implements Driver {
 
     private void remember(Goal goal, Plan plan, Evidence evidence) {
         Predicate<Path> isWanted = path -> !Nodes.at(plan.to(), path).isEmpty();
+        if (Migrations.isWaiting(context, goal.to()) && deletesAdditions()) {
+            hold.afterMigration(); // the new model may see what an import skipped
+        }
         if (!context.connection().exclusive()) {
             Set<Path> kept = Maps.filterValues(evidence.leftBehind(), LeftBehind.KEPT::equals)
                     .keySet();
@@ -344,8 +348,7 @@ final class DeviceDriver implements Driver {
                                     .filter(path -> !kept.contains(path))
                                     .toList());
         } else if (!plan.restoration().released().isEmpty()
-                && goal.changes(context).stream()
-                        .anyMatch(change -> change.lineage().isUndo())) {
+                && goal.changes(context).stream().anyMatch(this::mayUndoImport)) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
         }
         context.lateSets().alter(plan.restoration()::withoutReleased);
@@ -358,6 +361,18 @@ final class DeviceDriver implements Driver {
                                 .toList());
         probed = null;
         withoutOldValues = null;
+    }
+
+    private boolean deletesAdditions() {
+        return context.connection().exclusive()
+                ? !DevicePlanner.writesUnread(context)
+                : context.correctsDrift()
+                        && !context.connection().drift().strictPaths().isEmpty();
+    }
+
+    private boolean mayUndoImport(LoggedChange change) {
+        return change.lineage().isUndo()
+                && (change.isImportAt(context.id()) || change.lineage().undone().equals(Revision.NONE));
     }
 
     private static Optional<Observed.Unknown> doubt(Evidence evidence, boolean hadDoubts) {

@@ -56,8 +56,14 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 true,
                 Known.confirmed(present),
                 context.clock().instant());
-        Plan plan = new DevicePlanner(context, backend, 0)
-                .plan(goal, List.of(logged), context.claimsOn(present), new OptionalReads(context, backend), true);
+        Plan plan;
+        try {
+            plan = new DevicePlanner(context, backend, 0)
+                    .plan(goal, List.of(logged), context.claimsOn(present), new OptionalReads(context, backend), true);
+        } catch (BackendRefusedException e) {
+            return List.of(new BackendPreview(
+                    context.id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
+        }
         List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, plan.change()));
         for (Replay.Saving saving : plan.restoration().savings()) {
             saving.nodes()
@@ -130,7 +136,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 .map(node -> "! " + node.path() + ": " + node.message() + "; it is left as it is"
                         + (plan.places().contains(Nodes.list(node.path()))
                                         && !Nodes.list(node.path()).equals(node.path())
-                                ? ", and entries that move come after it"
+                                ? ", and new entries come after it"
                                 : ""));
     }
 

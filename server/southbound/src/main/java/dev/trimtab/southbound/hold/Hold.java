@@ -31,6 +31,9 @@ public final class Hold {
     /** The same for a device that is observed, or was. */
     private static final String WAS_OBSERVED = "observed";
 
+    /** Comes before the stored location of a device that has not been compared since a migration. */
+    private static final String MIGRATED = "migrated ";
+
     private final ConfigStore store;
     private final boolean isObserved;
     private final Table<Holds.Entry> table;
@@ -50,6 +53,7 @@ public final class Hold {
         RESTORE(Cause.RESTORE, "the restore"),
         NEW_ADDRESS(Cause.NEW_ADDRESS, "its new address"),
         OBSERVED(Cause.OBSERVED, "the switch to managing it"),
+        MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import");
 
         private final Cause cause;
@@ -103,6 +107,8 @@ public final class Hold {
             reason = Reason.RESTORE;
         } else if (trusted.equals(WAS_OBSERVED)) {
             reason = Reason.OBSERVED;
+        } else if (trusted.equals(MIGRATED + location)) {
+            reason = Reason.MIGRATION;
         } else if (!trusted.equals(location)) {
             reason = trusted.equals(NOWHERE) ? Reason.UNDONE_IMPORT : Reason.NEW_ADDRESS;
         }
@@ -111,6 +117,12 @@ public final class Hold {
     public synchronized void afterUndoneImport() {
         locations.put(id, NOWHERE);
         reason = Reason.UNDONE_IMPORT;
+    }
+
+    /** Holds the device while it has nodes that a correction would delete. */
+    public synchronized void afterMigration() {
+        locations.put(id, MIGRATED + location);
+        reason = Reason.MIGRATION;
     }
 
     public boolean isOn() {
@@ -193,6 +205,8 @@ public final class Hold {
                 && found.others().isEmpty()
                 && found.differences().allMatch(edit -> edit.before() == null)) {
             fill.run();
+            release();
+        } else if (reason == Reason.MIGRATION && found.edits().stream().noneMatch(Edit.Delete.class::isInstance)) {
             release();
         } else if (differences > 0) {
             keep("it differs from the configuration", !found.edits().isEmpty());

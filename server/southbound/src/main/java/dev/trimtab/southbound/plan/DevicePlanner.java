@@ -63,7 +63,11 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
         Restoration replayed = replay.result(claims, isWhole, writesOldValues);
         Restoration restoration =
                 replayed.keeping(new KeptDrift(context, backend, replayed.route(), reads).find(changes, optional));
-        List<Edit> drift = isWhole ? drift(goal, reads) : List.of();
+        boolean isMigration = Migrations.isWaiting(context, goal.to()) && !writesUnread(context);
+        if (isMigration) {
+            optional.read(() -> reads.all(List.of(goal.to()), goal.to())); // finds the nodes with attributes
+        }
+        List<Edit> drift = isWhole && !isMigration ? drift(goal, reads) : List.of();
         Set<Path> deleted = Set.copyOf(context.records().deletions().paths());
         List<Path> unwanted = drift.stream()
                 .filter(Edit.Delete.class::isInstance)
@@ -72,35 +76,41 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
                         && Nodes.at(restoration.route().to(), path).isEmpty())
                 .toList();
 
-        var options =
-                new ChangePlanner.Options(goal.waiting().whole(), restoration.orders(), writesOldValues, unwanted);
-        return operations(restoration, claims, options, reads, optional)
-                .correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
-    }
-
-    /** A replacement of everything in several parts would empty the device meanwhile. It is sent as deletes and updates, and so is one that would destroy {@link SkippedNodes}. */
-    private Plan operations(
-            Restoration restoration,
-            Claims claims,
-            ChangePlanner.Options options,
-            DeviceReads reads,
-            OptionalReads optional)
-            throws BackendRefusedException, BackendUnavailableException {
-        var planner = new ChangePlanner(context, term);
+        var options = new ChangePlanner.Options(
+                goal.waiting().whole() && !isMigration, restoration.orders(), writesOldValues, unwanted);
         var skipped = new SkippedNodes(context, backend, reads);
-        if (context.connection().exclusive()) {
-            Plan plan = planner.exclusive(restoration, reads);
-            boolean isSafe = !skipped.areIn(plan, optional);
-            if (isSafe && !restoration.route().isWhole()) {
-                return plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to()));
-            }
-            if (isSafe && parts(plan).size() == 1) {
-                return plan;
+        Plan plan = context.connection().exclusive() && !isMigration
+                ? replacing(restoration, skipped, optional).orElse(null)
+                : null;
+        if (plan == null) {
+            plan = new ChangePlanner(context, term)
+                    .shared(
+                            isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
+                            claims,
+                            options,
+                            reads);
+            skipped.requireKept(plan);
+            if (changes.stream().anyMatch(change -> !change.lineage().isUndo())) {
+                skipped.requireUndoable(plan);
             }
         }
-        Plan shared = planner.shared(restoration, claims, options, reads);
-        skipped.requireKept(shared);
-        return shared;
+        return plan.correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
+    }
+
+    /** Whether the device's settings say that it is overwritten without a read. */
+    public static boolean writesUnread(BackendContext context) {
+        return context.connection().exclusive() && !context.connection().drift().readsBack();
+    }
+
+    /** Empty if replacing could destroy {@link SkippedNodes}, or would empty the device between several parts. */
+    private Optional<Plan> replacing(Restoration restoration, SkippedNodes skipped, OptionalReads optional) {
+        Plan plan = new ChangePlanner(context, term).exclusive(restoration, skipped.reads());
+        if (skipped.mayBeIn(plan, optional)) {
+            return Optional.empty();
+        }
+        return restoration.route().isWhole()
+                ? Optional.of(plan).filter(whole -> parts(whole).size() == 1)
+                : Optional.of(plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to())));
     }
 
     /** The Sets that a plan is sent as. */

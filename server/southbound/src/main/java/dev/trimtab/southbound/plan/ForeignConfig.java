@@ -5,6 +5,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
@@ -38,16 +39,29 @@ final class ForeignConfig {
         } catch (BackendRefusedException e) {
             return _ -> true;
         }
-        boolean isUnderstood = present.foreign().stream()
-                .filter(node -> !present.hasAttribute(node.path()) || Nodes.overlap(node.path(), entry.path()))
-                .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
-                        || (isOurLeaf(before, node.path()) && !present.hasAttribute(node.path())));
-        if (!isUnderstood || !present.configures(entry, device.areExact())) {
+        List<Path> skipped = present.foreign().stream()
+                .filter(node -> present.hasAttribute(node.path())
+                        || !(memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
+                                || isOurLeaf(before, node.path())))
+                .map(Violation::path)
+                .toList();
+        if (!skipped.stream().allMatch(node -> isLocated(node, entry, before, present))
+                || !present.configures(entry, device.areExact())) {
             return _ -> true;
         }
         List<Path> theirs = new Additions(before.model(), ours, present, device.areExact())
                 .ofOthers(entry.path(), memory).stream().map(Edit::path).toList();
-        return at -> theirs.stream().anyMatch(their -> at.contains(their) || their.contains(at));
+        return at -> theirs.stream().anyMatch(their -> at.contains(their) || their.contains(at))
+                || skipped.stream().anyMatch(node -> Nodes.overlap(at, node));
+    }
+
+    /** Whether it is certain which entry a skipped node belongs to. One in other terms or another spelling may be in any. */
+    private static boolean isLocated(Path node, Instance entry, TargetSnapshot before, PresentTree present) {
+        return present.hasAttribute(node)
+                || (Nodes.isWithin(node, Nodes.list(entry.path()))
+                        && Nodes.entityAround(before.model(), node).stream()
+                                .allMatch(around -> Nodes.isWithin(node, around.path())
+                                        && present.tree().readNode(around.id()).isPresent()));
     }
 
     /** Its value may be a mask, or have an odd byte. */

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -16,14 +17,19 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.Updates;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
@@ -32,9 +38,11 @@ final class ListOnDevice {
     private final LoadedModel model;
     private final Path list;
     private final PresentTree present;
+    private final DeviceMemory memory;
     private final Map<Path, Match> entries = new LinkedHashMap<>();
 
-    ListOnDevice(LoadedModel model, Path list, PresentTree present) {
+    ListOnDevice(LoadedModel model, Path list, PresentTree present, DeviceMemory memory) {
+        this.memory = memory;
         this.model = model;
         this.list = list;
         this.present = present;
@@ -45,8 +53,59 @@ final class ListOnDevice {
     static BackendRefusedException cannotMove(Path list, String reason) {
         return new BackendRefusedException(
                 "the order of " + list + " cannot be changed: " + reason
-                        + ", so moving them could delete what others have configured. Change the order on the device, or delete your"
-                        + " entries in one transaction and add them in the next, which puts them last. If nobody else configures the device, set connection/exclusive");
+                        + ", so moving them could delete what others have configured. Undo this change, make it on the device, and import it");
+    }
+
+    /**
+     * Refuses to take out entries that stand before a skipped one. They could only be appended, which puts them behind it.
+     *
+     * @param leaving the entries that are deleted or moved
+     */
+    void requireNoSkippedAfter(Set<Path> leaving, DeviceReads device)
+            throws BackendRefusedException, BackendUnavailableException {
+        Optional<Path> first =
+                entries.keySet().stream().filter(leaving::contains).findFirst();
+        Optional<Path> skipped = present.foreign().stream()
+                .map(Violation::path)
+                .filter(node -> Nodes.isWithin(node, list) && !ChangedPaths.isWithin(node, entries.keySet()))
+                .findFirst();
+        if (first.isEmpty() || skipped.isEmpty()) {
+            return;
+        }
+        List<Path> order = new ReportedOrder(model, list).in(device.at(PathResolver.logged(model, list.parent())));
+        int index = order.indexOf(first.get());
+        if (index < 0
+                || entries.keySet().containsAll(order)
+                || !entries.keySet().containsAll(order.subList(index, order.size()))) {
+            throw cannotLeave(first.get(), "an entry that is deactivated or does not fit the model");
+        }
+    }
+
+    /** Refuses to take out entries whose return would have to move an entry that cannot be written again. */
+    void requireMovableAfter(Set<Path> leaving, Set<Path> deleted, List<TargetSnapshot> ours)
+            throws BackendRefusedException {
+        List<Path> rest = entries.keySet().stream()
+                .dropWhile(entry -> !leaving.contains(entry))
+                .toList();
+        for (Path entry : Iterables.filter(rest, one -> !deleted.contains(one))) {
+            try {
+                if (ours.stream().anyMatch(one -> !Nodes.at(one, entry).isEmpty())) {
+                    ofOthers(entry, ours, deleted);
+                } else {
+                    copy(requireNonNull(entries.get(entry)), Set.of());
+                }
+            } catch (BackendRefusedException _) {
+                throw cannotLeave(
+                        rest.getFirst(),
+                        entry + ", which has a node that is deactivated, secret or does not fit the model");
+            }
+        }
+    }
+
+    private static BackendRefusedException cannotLeave(Path entry, String obstacle) {
+        return new BackendRefusedException(
+                entry + " cannot be deleted or moved: it could not return to its position before " + obstacle
+                        + ". Undo this change, make it on the device, and import it");
     }
 
     boolean has(Path entry) {
@@ -104,7 +163,10 @@ final class ListOnDevice {
 
     private void requireKnown(Path entry) throws BackendRefusedException {
         for (Violation unknown : present.foreign()) {
-            if (entry.contains(unknown.path())) {
+            if (entry.contains(unknown.path())
+                    && !Nodes.isState(model, unknown.path())
+                    && (present.hasAttribute(unknown.path())
+                            || !memory.knows(DeviceMemory.Kind.ADDED, unknown.path(), unknown.value()))) {
                 throw cannotMove(
                         list,
                         present.hasAttribute(unknown.path())

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** Finds what one change overwrites at a shared device, where that is not what the configuration had. */
+/** Finds what one change overwrites at a device, where that is not what the configuration had. */
 record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext context, Backend backend) {
     /** The places to read: those of the change, and those where the device may delete something because of it. */
     List<Path> places() {

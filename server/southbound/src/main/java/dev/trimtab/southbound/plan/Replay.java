@@ -89,7 +89,7 @@ public final class Replay {
         Map<Revision, Overwrites> unsaved = new LinkedHashMap<>();
         for (LoggedChange change : changes) {
             Revision revision = change.revision();
-            if (!context.connection().exclusive()
+            if (!DevicePlanner.writesUnread(context)
                     && !change.isImportAt(context.id())
                     && !change.change().isOnlyRendered()
                     && (context.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {

@@ -97,6 +97,12 @@ public record Restoration(
         return new Restoration(kept, restored, released, unrestored, all, savings, hasImport);
     }
 
+    /** The same for a backend that counts as having the start of the route. */
+    Restoration asDifference() {
+        var difference = new Route(route.from(), route.to(), route.touched(), false);
+        return new Restoration(difference, restored, released, unrestored, drifted, savings, hasImport);
+    }
+
     public TargetSnapshot withoutReleased(TargetSnapshot sent) {
         return edited(sent, released, route.to());
     }

@@ -73,7 +73,7 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
         return distinct(context.sent().snapshots(), context.lateSets().remembered());
     }
 
-    private static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) {
+    static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) {
         return from.stream().allMatch(one -> one.model().equals(to.model()));
     }
 

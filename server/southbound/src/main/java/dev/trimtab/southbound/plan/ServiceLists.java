@@ -111,7 +111,7 @@ record ServiceLists(
             Path list = leaving.getKey();
             device.ofList(PathResolver.resolve(intended.model(), list), intended)
                     .ifPresent(tree -> positions.note(
-                            new ListOnDevice(intended.model(), list, tree)
+                            new ListOnDevice(intended.model(), list, tree, basis.memory())
                                     .paths().stream().map(NodeKey::of).toList(),
                             entry -> !leaving.getValue().contains(entry) && !Nodes.has(intended, entry),
                             leaving.getValue()::contains));

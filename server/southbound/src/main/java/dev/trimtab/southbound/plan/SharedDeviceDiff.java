@@ -81,6 +81,7 @@ public final class SharedDeviceDiff {
 
     private SharedDeviceDiff(
             DeviceReads device,
+            List<TargetSnapshot> sent,
             List<TargetSnapshot> from,
             TargetSnapshot intended,
             Basis basis,
@@ -112,8 +113,9 @@ public final class SharedDeviceDiff {
         }
         cleared.stream().filter(path -> Nodes.at(intended, path).isEmpty()).forEach(unwanted::add);
         this.hasFrom = hasFrom;
-        this.deletes = new OwnDeletes(device, basis, from, this.intended, leafLists, prior.released());
-        for (Path place : places) {
+        this.deletes = new OwnDeletes(device, basis, sent, this.intended, leafLists, prior.released());
+        // What a migration drops has no place in the new model.
+        for (Path place : Route.haveModel(sent, intended) ? places : List.of(Path.ROOT)) {
             deletes.add(place);
         }
         deleted.addAll(deletes.paths());
@@ -146,7 +148,7 @@ public final class SharedDeviceDiff {
     public static SharedDeviceDiff whole(
             List<TargetSnapshot> from, TargetSnapshot intended, Basis basis, DeviceReads device)
             throws BackendRefusedException, BackendUnavailableException {
-        return new SharedDeviceDiff(device, from, intended, basis, List.of(Path.ROOT), false);
+        return new SharedDeviceDiff(device, from, from, intended, basis, List.of(Path.ROOT), false);
     }
 
     /**
@@ -159,8 +161,14 @@ public final class SharedDeviceDiff {
     public static SharedDeviceDiff between(
             List<TargetSnapshot> from, TargetSnapshot intended, Basis basis, List<Path> touched, DeviceReads device)
             throws BackendRefusedException, BackendUnavailableException {
-        List<Path> places = ChangedPaths.places(intended.model(), touched, list -> placesEntries(from, intended, list));
-        return new SharedDeviceDiff(device, from, intended, basis, ChangedPaths.outermost(places), true);
+        List<TargetSnapshot> converted =
+                from.stream().map(one -> Migrations.inModelOf(intended, one)).toList();
+        List<Path> changed = Route.haveModel(from, intended)
+                ? touched
+                : Route.between(converted, intended).touched();
+        List<Path> places =
+                ChangedPaths.places(intended.model(), changed, list -> placesEntries(converted, intended, list));
+        return new SharedDeviceDiff(device, from, converted, intended, basis, ChangedPaths.outermost(places), true);
     }
 
     /** Written again, such a node might lose its attribute. */
@@ -335,10 +343,12 @@ public final class SharedDeviceDiff {
 
     private void send(Match node) throws BackendRefusedException, BackendUnavailableException {
         Instance at = node.instance();
+        NormalizedNode wanted = intended.read(at.id()).orElse(null);
         if (hasFrom
                 && from.stream()
-                        .allMatch(one ->
-                                UserOrder.isSame(node.node(), one.read(at.id()).orElse(null)))) {
+                        .allMatch(one -> UserOrder.isSame(
+                                        node.node(), one.read(at.id()).orElse(null))
+                                || UserOrder.isSame(wanted, one.read(at.id()).orElse(null)))) {
             return;
         }
         if (UserOrder.isList(at)) {
@@ -418,10 +428,12 @@ public final class SharedDeviceDiff {
                         || from.stream().anyMatch(one -> UserOrder.differs(one, intended, list.path())))) {
             throw ListOnDevice.cannotMove(list.path(), "the device does not tell what its entries hold");
         }
-        return present.map(tree -> new ListOnDevice(intended.model(), list.path(), tree));
+        return present.map(tree -> new ListOnDevice(
+                intended.model(), list.path(), tree, serviceLists.basis().memory()));
     }
 
-    private void append(Instance list, List<Match> entries, ListOnDevice present) throws BackendRefusedException {
+    private void append(Instance list, List<Match> entries, ListOnDevice present)
+            throws BackendRefusedException, BackendUnavailableException {
         Set<Path> saved = serviceLists.restored().get(list.path()).stream()
                 .map(entry -> entry.instance().path())
                 .collect(Collectors.toSet());
@@ -440,6 +452,7 @@ public final class SharedDeviceDiff {
                 inOurs.addAll(isOurs ? present.ofOthers(path, ours(), unwanted) : List.of());
             }
         }
+        present.requireNoSkippedAfter(Set.copyOf(moved), device);
         updates.add(Updates.ofEntries(list, written));
         updates.addAll(inOurs);
     }

@@ -114,10 +114,12 @@ public final class SharedLeafLists {
                 if (from.stream()
                         .flatMap(one -> Nodes.at(one, list.instance().path()).stream())
                         .noneMatch(sent -> sent.node().equals(list.node()))) {
-                    throw new BackendRefusedException("the values of "
-                            + list.instance().path()
-                            + " cannot be changed: the device does not tell which others it has (" + e.getMessage()
-                            + "). Set connection/exclusive if nobody else configures the device");
+                    throw new BackendRefusedException(
+                            "the values of "
+                                    + list.instance().path()
+                                    + " cannot be changed: the device does not tell which others it has ("
+                                    + e.getMessage()
+                                    + "). A device that nobody else configures needs no read with connection/exclusive on and read-back off");
                 }
             }
             return Optional.empty();

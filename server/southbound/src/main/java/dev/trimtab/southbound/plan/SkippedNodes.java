@@ -1,40 +1,52 @@
 package dev.trimtab.southbound.plan;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
-import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Keeps a change from destroying what an import skips, since no undo could bring that back. Source: ADR 138. */
 record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) {
-    /** Whether the plan for an exclusive device deletes or replaces something that has such a node. Setting leaves needs no read. */
-    boolean areIn(Plan plan, OptionalReads optional) {
+    /** Whether the plan for an exclusive device touches such a node, or deletes from an ordered list with one. True if the read fails. */
+    boolean mayBeIn(Plan plan, OptionalReads optional) {
         TargetSnapshot to = plan.to();
         Set<Path> removed = Set.copyOf(plan.removed());
         List<Path> places = plan.places().stream()
-                .filter(place -> removed.contains(place) || !isLeaf(place, to))
+                .map(place -> removed.contains(place) && isOrderedEntry(place, to) ? Nodes.list(place) : place)
+                .distinct()
                 .toList();
         if (places.isEmpty()
-                || !context.connection().drift().readsBack()
+                || DevicePlanner.writesUnread(context)
                 || (context.sent().confirmed().isEmpty() && !plan.restoration().hasImport())) {
             return false;
         }
         var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
         Set<Path> lost = Set.copyOf(places);
-        return optional.read(() -> plan.isWhole() ? reads.whole(to) : reads.beforeWriting(places, to)).stream()
-                .flatMap(present -> hashed.withoutMasks(to.model(), present).foreign().stream())
-                .filter(node -> ChangedPaths.isWithin(node.path(), lost) && !Nodes.isState(to.model(), node.path()))
+        PresentTree present = optional.read(() -> plan.isWhole() ? reads.whole(to) : reads.beforeWriting(places, to))
+                .orElse(null);
+        if (present == null || places.stream().anyMatch(present::hasAttribute)) {
+            return true;
+        }
+        return hashed.withoutMasks(to.model(), present).foreign().stream()
+                .filter(node -> (plan.isWhole() || Nodes.isWithin(node.path(), lost))
+                        && !Nodes.isState(to.model(), node.path()))
                 .anyMatch(node -> reads.attributed().contains(node.path()) || !isOurs(node, plan));
     }
 
@@ -67,12 +79,31 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
         }
     }
 
-    private static boolean isLeaf(Path place, TargetSnapshot configuration) {
-        return configuration
-                .model()
-                .root()
-                .descendant(place)
-                .filter(node -> node.kind() == SchemaNode.Kind.LEAF)
+    /** Refuses a plan that deletes or moves an entry of an ordered list which no undo could put back at its position. */
+    void requireUndoable(Plan plan) throws BackendRefusedException, BackendUnavailableException {
+        TargetSnapshot to = plan.to();
+        Set<Path> deleted = Set.copyOf(plan.change().deletes());
+        List<TargetSnapshot> ours =
+                Stream.concat(plan.from().stream(), Stream.of(to)).toList();
+        Map<Path, Set<Path>> lists = deleted.stream()
+                .filter(path -> isOrderedEntry(path, to)
+                        && plan.from().stream()
+                                .anyMatch(one -> !Nodes.at(one, path).isEmpty()))
+                .collect(Collectors.groupingBy(Nodes::list, Collectors.toSet()));
+        for (Map.Entry<Path, Set<Path>> leaving : lists.entrySet()) {
+            PresentTree present = reads.ofList(PathResolver.logged(to.model(), leaving.getKey()), to)
+                    .orElse(null);
+            if (present != null) {
+                var list = new ListOnDevice(to.model(), leaving.getKey(), present, context.memory());
+                list.requireNoSkippedAfter(leaving.getValue(), reads);
+                list.requireMovableAfter(leaving.getValue(), deleted, ours);
+            }
+        }
+    }
+
+    private static boolean isOrderedEntry(Path path, TargetSnapshot configuration) {
+        return Nodes.instance(configuration.model(), path)
+                .filter(UserOrder::isEntry)
                 .isPresent();
     }
 }

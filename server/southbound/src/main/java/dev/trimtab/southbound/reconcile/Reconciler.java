@@ -300,6 +300,11 @@ public final class Reconciler {
             doubt = UNANSWERED;
         } else if (doubt == null && known.applied() == null && plan.change().isEmpty()) {
             doubt = NOTHING_SENT;
+        } else if (doubt == null
+                && !plan.isWhole()
+                && plan.from().stream()
+                        .anyMatch(one -> !one.model().equals(plan.to().model()))) {
+            doubt = RECONNECTED; // it got only what its migration changes
         }
         known = Known.confirmed(goal.to());
         failures = 0;
