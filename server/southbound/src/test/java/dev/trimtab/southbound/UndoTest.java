@@ -6,6 +6,7 @@ import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.core.command.Command;
@@ -47,6 +48,17 @@ class UndoTest {
         assertThat(UserOrder.isSame(original, router.device().root().orElseThrow()))
                 .as("%s after %s", router.device().configuration(), after)
                 .isTrue();
+    }
+
+    @Test
+    void undoOfASecondImportNamesWhatACorrectionWillOverwrite() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+        CommitResult again = router.importAll();
+        router.setting("drift", "'correct'");
+
+        await().untilAsserted(() -> assertThat(router.preview(router.server.service().rollbacks().rollBack(TestServer.ADMIN, again.index(), "", true)))
+                .contains(PORT + "/mtu: where the device differs, the next drift check overwrites it"));
     }
 
     @Test

@@ -68,7 +68,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             context.id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
-        add(Streams.concat(released(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
+        add(Streams.concat(released(logged), drifting(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
             add(
@@ -139,6 +139,21 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 ? Stream.empty()
                 : Stream.of("nothing is deleted on the device, since this undoes an import"
                         + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : ""));
+    }
+
+    /** The undo of a repeated import brings back values that the device does not have. */
+    private Stream<String> drifting(LoggedChange logged) {
+        if (!logged.isImportAt(context.id()) || !logged.lineage().isUndo()) {
+            return Stream.empty();
+        }
+        String then = switch (context.connection().drift().policy()) {
+            case CORRECT -> "the next drift check overwrites it";
+            case ADOPT -> "it is overwritten";
+            default -> "that stays as drift until you correct it";
+        };
+        return logged.edits().stream()
+                .filter(Edit.Put.class::isInstance)
+                .map(edit -> "! " + edit.path() + ": where the device differs, " + then);
     }
 
     private Stream<String> restored(Plan plan) {
