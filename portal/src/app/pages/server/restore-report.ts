@@ -35,6 +35,7 @@ import { refresh } from '../../ui/refresh';
               }
             </ul>
             <p>Remove again what you had removed or revoked, and change passwords again, in <a routerLink="/people">People</a>.</p>
+            <p>A target that you had switched to observing since then is managed again.</p>
           </section>
           <section class="card stack">
             <h2>What is paused</h2>

@@ -788,6 +788,7 @@ components:
         term: {type: string}
         master-arbitration: {type: boolean, description: 'Whether the backend checks the term of each change, so that it refuses a former leader.'}
         observe-only: {type: boolean, description: True if the device is only observed.}
+        not-imported: {type: string, description: The first few nodes of the model that the import of an observed device skips.}
         subscription-error: {type: string, description: Why a connected backend reports no state.}
         unsaved: {type: string, description: Why a restart of the device would lose changes.}
         partly-in-effect:

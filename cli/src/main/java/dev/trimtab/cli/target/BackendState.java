@@ -30,6 +30,9 @@ final class BackendState {
         fact(facts, "reported", target.reported());
         fact(facts, "reason", state.lastError());
         fact(facts, "mode", state.observeOnlyOr(false) ? "observed only: nothing is written to the device" : "");
+        if (state.notImported() != null) {
+            fact(facts, "not imported", state.notImported() + "; 'import " + target.name() + " --dry-run' says why");
+        }
         fact(facts, "no state", state.subscriptionError());
         fact(facts, "not saved", state.unsaved());
         state.setAsideOrEmpty().forEach(one -> fact(facts, "set aside", one));

@@ -23,6 +23,8 @@ final class Restore {
                     "trimtab: the first start takes a new data key. Change the key file "
                             + config.dataKey().path()
                             + " with 'trimtab keys new-file': the backup does not know whether it was stolen or replaced since");
+            System.out.println(
+                    "trimtab: a target that was switched to observing after the backup is managed again, and may get writes. Run 'trimtab targets observe' for it again");
             if (holds) {
                 System.out.println(
                         "trimtab: a backend that differs will get nothing, and timers, workflows and Git will be paused");

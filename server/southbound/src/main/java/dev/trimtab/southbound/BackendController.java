@@ -68,6 +68,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -239,16 +240,22 @@ final class BackendController implements Controller {
         if (watch().filter(watch -> watch.covers(nodes)).isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(
-                connection.isObserved()
-                        ? "the answer covers only the last import, and the device may have more; ask the devices"
-                        : "the answer covers only what Trimtab manages, and the device may have more; ask the devices");
+        Session running = session;
+        return Optional.of("the answer covers only "
+                + (connection.isObserved() ? "the last import" : "what Trimtab manages") + ", and "
+                + (running == null || running.backend().session() == 0
+                        ? DeviceReadings.NOT_CONNECTED
+                        : "the device may have more; ask the devices (--devices)"));
+    }
+
+    Set<Path> notImported() {
+        return watch().map(DriftWatch::notImported).orElse(Set.of());
     }
 
     AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
         Session running = session;
-        if (running == null || running.backend().session() == 0) {
-            return AnswerSource.Data.unknown("the device is not connected");
+        if (running == null) {
+            return AnswerSource.Data.unknown(DeviceReadings.NOT_CONNECTED);
         }
         return from == AnswerSource.From.DEVICE
                 ? running.readings().now(stored, nodes)

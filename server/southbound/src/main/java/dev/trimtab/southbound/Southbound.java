@@ -387,12 +387,14 @@ public final class Southbound implements Backends, AutoCloseable {
                 .filter(one -> one.connection().adapter() == null && !one.mayBeAdapter())
                 .toList();
         if (from == AnswerSource.From.STORE) {
-            return AnswerSource.Data.of(
+            return new AnswerSource.Data(
                     stored,
+                    stored.time(),
                     devices.stream()
                             .flatMap(one -> one.gap(nodes).stream())
                             .findFirst()
-                            .orElse(""));
+                            .orElse(""),
+                    devices.size() == 1 ? devices.getFirst().notImported() : Set.of());
         }
         return devices.size() == 1
                 ? devices.getFirst().read(stored, nodes, from)

@@ -59,6 +59,7 @@ class AnswerSourceTest {
         assertThat(Nodes.at(Objects.requireNonNull(found.configuration()), Path.parse("/net/password")))
                 .isEmpty();
         assertThat(found.gap()).contains("passwords");
+        assertThat(found.unreadable()).containsExactly(Path.parse("/net/password"));
         assertThat(data(MTU, From.DEVICE).gap()).isEmpty();
 
         router.device().reset();
@@ -72,5 +73,20 @@ class AnswerSourceTest {
         await().until(() -> data(MTU, From.LAST_READ).gap().isEmpty());
 
         assertThat(data("/net/host", From.LAST_READ)).isSameAs(data(MTU, From.LAST_READ));
+    }
+
+    @Test
+    void ruleKeepsTheLastReadOfADeviceThatFails() {
+        await().until(() -> data(MTU, From.LAST_READ).gap().isEmpty());
+        var read = data(MTU, From.LAST_READ).configuration();
+
+        router.device().conceal();
+        assertThat(data(MTU, From.DEVICE).configuration()).isNull();
+        assertThat(data(MTU, From.LAST_READ).configuration()).isSameAs(read);
+        router.away();
+
+        assertThat(data(MTU, From.LAST_READ).configuration()).isSameAs(read);
+        assertThat(data(MTU, From.LAST_READ).gap()).contains("not connected", "earlier read");
+        assertThat(data(MTU, From.STORE).gap()).contains("not connected").doesNotContain("--devices");
     }
 }

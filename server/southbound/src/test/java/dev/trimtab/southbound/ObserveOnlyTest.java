@@ -15,6 +15,7 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendChange;
@@ -147,5 +148,54 @@ class ObserveOnlyTest {
         await().until(() -> !router.device().isClosed());
         awaitImport();
         assertThat(router.device().changes()).isEmpty();
+    }
+
+    @Test
+    void valueThatNoLongerFitsTheModelIsNotInSync() {
+        observe();
+        awaitImport();
+        router.device().remove(PORT + "/mtu");
+        router.device().reportJson(PORT + "/mtu", "70000");
+        router.device().reportAlso(PORT + "/vendor", "x");
+        router.southbound.compare(ROUTER);
+        router.drift();
+
+        assertThat(router.southbound
+                        .drift(ROUTER)
+                        .getFirst()
+                        .drift()
+                        .orElseThrow()
+                        .unknown())
+                .containsExactly(Path.parse(PORT + "/mtu"));
+        router.awaitState("not-verified", "cannot read: /net/port/mtu", "\"not-imported\":\"/net/port/mtu\"");
+    }
+
+    @Test
+    void deactivatedNodeLeavesTheConfigurationAndIsNamed() {
+        observe();
+        awaitImport();
+        router.device().reportJson("/net/rule[id=3]", "{'@':{'inactive':true}}");
+        router.southbound.compare(ROUTER);
+
+        router.awaitState("in-sync", "\"not-imported\":\"/net/rule\"");
+        assertThat(router.server.json(ROUTER, "/", Content.CONFIG)).doesNotContain("drop");
+    }
+
+    @Test
+    void failedSaveShowsInTheResultAndOutlastsTheSwitch() {
+        router.server.commit(TestServer.update(
+                TargetId.SYSTEM,
+                ConfiguredRouter.ENTRY + "/connection",
+                ConfiguredRouter.json("{'profile':'eos','save':'never'}")));
+        router.awaitState("restart loses", "in-sync");
+        router.set("/net/host", "'old'");
+        router.setting("save", "'by-server'");
+        router.awaitState("saving has failed");
+
+        assertThat(router.result(router.set("/net/host", "'new'")).message()).contains("saving has failed");
+        router.away();
+        router.awaitState("not saved yet");
+        observe();
+        router.awaitState("save them at the device");
     }
 }

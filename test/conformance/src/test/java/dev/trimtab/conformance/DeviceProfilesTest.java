@@ -323,6 +323,15 @@ class DeviceProfilesTest {
             ok("POST", "/api/v1/pending-commits/" + commit + "/confirm", "");
             await().atMost(PATIENCE).until(() -> !state().has("unsaved"));
             assertThat(device.saved()).singleElement().asString().contains("9000");
+
+            device.canSave(false);
+            assertThat(change("update", PORT, "{'mtu':1400}").body().toString()).contains("the flash is full");
+            awaitWords("/api/v1/alarms", "backend-not-saved");
+            device.canSave(true);
+            assertThat(change("update", PORT, "{'mtu':1300}").body().toString()).doesNotContain("saving");
+            assertThat(device.saved()).hasSize(2);
+            await().atMost(PATIENCE)
+                    .until(() -> !ok("GET", "/api/v1/alarms", "").toString().contains("backend-not-saved"));
         }
     }
 

@@ -348,9 +348,12 @@ class NetconfProfilesTest {
         await().untilAsserted(
                         () -> assertThat(warnings("/health/temperature", 503)).contains("the sensor is away"));
         warnings("/configuration/user/nobody", 404);
+        target.awaitWords(target.entry(), "subscription-error", "the state at /health cannot be read");
         device.report("<health><uptime>7</uptime></health>", "");
         await().untilAsserted(
                         () -> assertThat(warnings("/health/temperature", 404)).isEmpty());
+        await().until(() ->
+                !target.send("GET", target.entry(), "").path("state").has("subscription-error"));
     }
 
     @Test

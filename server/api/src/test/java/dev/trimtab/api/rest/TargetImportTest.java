@@ -149,4 +149,13 @@ final class TargetImportTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains(cause);
     }
+
+    @Test
+    void rowCannotOptOutOfObserving() {
+        Answer answer =
+                add(PROBES + ",observe-only=true", "name,address,observe-only\na,127.0.0.1,\nb,127.0.0.1,false\n");
+
+        assertThat(faults(answer)).singleElement().asString().contains("line 3", "observe-only");
+        assertThat(rest.get("/api/v1/targets/b").status()).isEqualTo(404);
+    }
 }

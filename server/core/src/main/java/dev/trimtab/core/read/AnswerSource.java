@@ -4,6 +4,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the configuration that a question is answered from, without access control. Thread-safe. Source: ADR 137. */
@@ -24,14 +25,19 @@ public interface AnswerSource {
      * @param configuration null if it is not known
      * @param time changes whenever the configuration does
      * @param gap why an answer may be incomplete; empty if it is complete. It names no data, since any reader sees it
+     * @param unreadable the nodes at which the device has a value that the configuration lacks
      */
-    record Data(@Nullable TargetSnapshot configuration, Instant time, String gap) {
+    record Data(@Nullable TargetSnapshot configuration, Instant time, String gap, Set<Path> unreadable) {
         public static Data of(TargetSnapshot stored, String gap) {
-            return new Data(stored, stored.time(), gap);
+            return new Data(stored, stored.time(), gap, Set.of());
         }
 
         public static Data unknown(String reason) {
-            return new Data(null, Instant.EPOCH, reason);
+            return new Data(null, Instant.EPOCH, reason, Set.of());
+        }
+
+        public Data withGap(String reason) {
+            return new Data(configuration, time, reason, unreadable);
         }
     }
 

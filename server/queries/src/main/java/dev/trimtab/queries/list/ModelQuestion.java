@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
@@ -121,7 +123,22 @@ final class ModelQuestion {
         return List.copyOf(columns.keySet());
     }
 
-    RowQuestion.Result ask(VisibleTarget target) {
+    /** The entries in which the filter tests one of these nodes. Such a leaf is not absent, so its entry is no match. */
+    private Set<Path> undecided(LoadedModel model, Set<Path> unreadable) {
+        int depth = list.path().elements().size();
+        return unreadable.stream()
+                .filter(node -> node.elements().size() >= depth
+                        && model.root().descendant(node).filter(this::isTested).isPresent())
+                .map(node -> new Path(node.elements().subList(0, depth)))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isTested(SchemaNode node) {
+        return tested.values().stream()
+                .anyMatch(leaf -> !leaf.isState() && leaf.steps().contains(node));
+    }
+
+    RowQuestion.Result ask(VisibleTarget target, Set<Path> unreadable) {
         if (needsState && target.view().reported().isEmpty()) {
             return RowQuestion.Result.unknown("the state is not known");
         }
@@ -138,13 +155,16 @@ final class ModelQuestion {
             return RowQuestion.Result.unknown("you may read no entry there");
         }
         List<RowQuestion.Row> rows = new ArrayList<>();
+        Set<Path> undecided = undecided(target.model(), unreadable);
         for (Entries some : all) {
             VisibleList sight = some.sight();
             for (DataContainerNode entry : some.nodes()) {
                 if (!sight.seesEverything() && !isReadable(tested, sight, entry)) {
                     return RowQuestion.Result.unknown("you may not read all leaves of the filter");
                 }
-                if (filter.map(one -> one.matches(sight, entry)).orElse(true) && isRow(target, sight, entry)) {
+                if (filter.map(one -> one.matches(sight, entry)).orElse(true)
+                        && isRow(target, sight, entry)
+                        && (undecided.isEmpty() || !undecided.contains(sight.path(entry)))) {
                     rows.add(new Found(sight, entry));
                 }
             }

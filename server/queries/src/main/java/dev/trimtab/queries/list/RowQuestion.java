@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -112,10 +113,14 @@ public final class RowQuestion {
 
     /** From the stored configuration and the state that was reported last. No device is asked. */
     public Result ask(VisibleTarget target) {
+        return ask(target, Set.of());
+    }
+
+    private Result ask(VisibleTarget target, Set<Path> unreadable) {
         return misfit(target.model())
                 .map(Result::unknown)
                 .orElseGet(() ->
-                        Objects.requireNonNull(byModel.get(target.model())).ask(target));
+                        Objects.requireNonNull(byModel.get(target.model())).ask(target, unreadable));
     }
 
     /** The same from other data, with the same rights. */
@@ -124,7 +129,8 @@ public final class RowQuestion {
         if (configuration == null) {
             return Result.unknown(data.gap());
         }
-        Result result = ask(new VisibleTarget(target.view().with(configuration), target.visibility()));
+        Result result =
+                ask(new VisibleTarget(target.view().with(configuration), target.visibility()), data.unreadable());
         return result.gap().isEmpty() ? new Result(result.rows(), data.gap()) : result;
     }
 

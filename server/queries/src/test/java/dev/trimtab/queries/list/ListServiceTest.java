@@ -22,6 +22,7 @@ import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -142,5 +143,21 @@ final class ListServiceTest {
         RowQuestion.Result result = new RowQuestion("/port", "speed = 1", "").ask(stored, device);
 
         assertThat(result.rows()).map(RowQuestion.Row::path).containsExactly("/port[name=open]");
+    }
+
+    @Test
+    void unreadableLeafIsNotAbsent() {
+        server.commit(update(SWITCH, "/port[name=absent]", "{}"), update(SWITCH, "/port[name=unfit]", "{}"));
+        VisibleTarget target = reads.read(ADMIN, Action.READ, SWITCH);
+        var device = new AnswerSource.Data(
+                target.view().snapshot(), Instant.EPOCH, "unfit", Set.of(Path.parse("/port[name=unfit]/speed")));
+
+        assertThat(new RowQuestion("/port", "speed != 1", "")
+                        .ask(target, device)
+                        .rows())
+                .map(RowQuestion.Row::path)
+                .containsExactly("/port[name=absent]");
+        assertThat(new RowQuestion("/port", "", "speed").ask(target, device).rows())
+                .hasSize(2);
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.apply;
 
 import dev.trimtab.core.target.DeviceProfile;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -12,7 +13,14 @@ import java.util.Optional;
 
 /** Says when a device's restart would lose changes, and saves them if the settings ask for that. Not thread-safe. */
 public final class StartupSaver {
-    public static final String NOT_SAVED =
+    /** Begins the state's {@code unsaved} after a failed save. */
+    public static final String FAILED = "saving has failed, and is tried again: ";
+
+    /** Begins it while the server cannot try. */
+    public static final String WAITING = "changes are not saved yet: ";
+
+    private static final String UNTIL_IN_SYNC = "the server saves when the device is in sync";
+    private static final String NOT_SAVED =
             "the device does not save changes by default, so its restart loses them; see the setting connection/save";
 
     private static final String MARK = "changes";
@@ -39,8 +47,16 @@ public final class StartupSaver {
         this.mode = context.connection().profile().save();
         this.isUnsaved = mode != DeviceProfile.Save.BY_DEVICE
                 && context.records().unsaved().get(MARK).isPresent();
-        if (mode == DeviceProfile.Save.NEVER && !context.connection().isObserved()) {
+        if (context.connection().isObserved()) {
+            context.report()
+                    .unsaved(
+                            isUnsaved
+                                    ? "the server has not saved its changes from before the observing; save them at the device"
+                                    : "");
+        } else if (mode == DeviceProfile.Save.NEVER) {
             context.report().unsaved(NOT_SAVED);
+        } else {
+            unreachable();
         }
     }
 
@@ -65,45 +81,75 @@ public final class StartupSaver {
     /** Ends a round. Returns when to call again, if something is left to save. */
     public Optional<Instant> saveIfDue(Instant now) {
         isFirstChange = false;
-        if (!isUnsaved
-                || mode != DeviceProfile.Save.BY_SERVER
-                || !context.sent().isOurs()) {
+        if (!isDue()) {
             return Optional.empty();
         }
         if (now.isBefore(nextTry)) {
             return Optional.of(nextTry);
         }
-        if (!isFinal()) {
-            context.report().unsaved("a change is saved when it is confirmed");
+        if (!context.sent().unconfirmed().isEmpty()
+                || context.sent().confirmed().filter(this::isFinal).isEmpty()) {
+            boolean hasRefused = context.report().hasRefused();
+            context.report()
+                    .unsaved(WAITING
+                            + (context.marks().isPending(context.id().target()) && !hasRefused
+                                    ? "a change is saved when it is confirmed"
+                                    : UNTIL_IN_SYNC));
             // Each round sends a refused change again.
-            return Optional.of(now.plus(context.report().hasRefused() ? RETRY : CONFIRMATION_POLL));
+            return Optional.of(now.plus(hasRefused ? RETRY : CONFIRMATION_POLL));
         }
+        return save().map(_ -> nextTry);
+    }
+
+    /** Saves a change that the device has just taken, if it is final. Returns what its result has to say about saving. */
+    public Optional<String> applied(TargetSnapshot has) {
+        if (mode == DeviceProfile.Save.NEVER) {
+            return Optional.of(NOT_SAVED);
+        }
+        return isDue() && isFinal(has) ? save() : Optional.empty();
+    }
+
+    /** Nothing can be saved for now, whether or not a commit is confirmed meanwhile. */
+    public void unreachable() {
+        if (isDue()) {
+            context.report().unsaved(WAITING + UNTIL_IN_SYNC);
+        }
+    }
+
+    private boolean isDue() {
+        return isUnsaved
+                && mode == DeviceProfile.Save.BY_SERVER
+                && !context.connection().isObserved()
+                && context.sent().isOurs();
+    }
+
+    /** Returns why it has failed. */
+    private Optional<String> save() {
         try {
             context.results().requireLeadership();
             backend.save(term);
             clear();
-            context.report().unsaved("");
             return Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
-            context.report().unsaved("saving has failed, and is tried again: " + e.getMessage());
-            nextTry = now.plus(RETRY);
-            return Optional.of(nextTry);
+            String reason = FAILED + e.getMessage();
+            context.report().unsaved(reason);
+            nextTry = context.clock().instant().plus(RETRY);
+            return Optional.of(reason);
         }
     }
 
-    /** Whether the device has exactly one revision, which no timer will undo. */
-    private boolean isFinal() {
-        return context.sent().unconfirmed().isEmpty()
-                && !context.marks().isPending(context.id().target())
-                && context.sent()
-                        .confirmed()
-                        .filter(has -> !context.marks().hasUnconfirmed(has.target(), has.revision())
-                                && !context.lateSets().threaten(has.revision()))
-                        .isPresent();
+    /** Whether no timer will undo a revision, and no late Set overwrite it. */
+    private boolean isFinal(TargetSnapshot has) {
+        return !context.marks().isPending(has.target())
+                && !context.marks().hasUnconfirmed(has.target(), has.revision())
+                && !context.lateSets().threaten(has.revision());
     }
 
     private void clear() {
         context.records().unsaved().remove(MARK);
         isUnsaved = false;
+        if (mode == DeviceProfile.Save.BY_SERVER) {
+            context.report().unsaved("");
+        }
     }
 }

@@ -30,4 +30,7 @@ public interface ReportListener {
 
     /** The backend has told all that it has, which may be nothing. */
     default void synced() {}
+
+    /** A backend that polls says why some of its state cannot be read; an empty text if all can. It goes on polling. */
+    default void polled(String error) {}
 }

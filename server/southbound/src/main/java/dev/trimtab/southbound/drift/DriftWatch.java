@@ -78,6 +78,7 @@ public final class DriftWatch implements Controller {
     private final Drivers drivers;
     private volatile Checked last;
     private volatile Coverage coverage = Coverage.NONE;
+    private volatile Set<Path> notImported = Set.of();
     private volatile List<Revocation> revoked = List.of();
 
     /** The drift that the policy has seen last. */
@@ -350,6 +351,8 @@ public final class DriftWatch implements Controller {
                     Stream.of(Path.ROOT),
                     Stream.concat(
                             found.leftOut().stream(), found.edits().stream().map(Edit::path)));
+            notImported = Set.copyOf(found.leftOut());
+            context.report().notImported(found.leftOut());
             show(found.compared(), doubts, _ -> true);
             context.report().observed(found.problem());
             return interval;
@@ -373,6 +376,11 @@ public final class DriftWatch implements Controller {
     /** Whether the last comparison found that the configuration is all that the device has at some schema nodes. */
     public boolean covers(List<Path> nodes) {
         return backend.session() != 0 && !hold.isOn() && !context.hasChangesWaiting() && coverage.covers(nodes);
+    }
+
+    /** The nodes that the last read of an observed device has skipped. */
+    public Set<Path> notImported() {
+        return notImported;
     }
 
     /** The configuration has changed, and the device has not changed with it. */

@@ -41,6 +41,9 @@ import java.util.stream.Stream;
 public final class PeriodicImport {
     private static final Principal AUTHOR = Principal.ofServer("backends", Source.OBSERVATION);
 
+    /** The reasons to skip a value that cast no doubt on the stored one: a mask, a mere default, a repeated value. */
+    private static final Set<String> EXPECTED = Set.of("masked", "misfit", "leaf-list");
+
     private final BackendContext context;
     private final Backlog backlog;
     private final Drivers drivers;
@@ -51,17 +54,18 @@ public final class PeriodicImport {
      * The state after one read.
      *
      * @param edits what would lead the device back to the configuration
-     * @param leftOut what the device has, and no import takes
+     * @param leftOut the nodes of the model that the device has, and no import takes
+     * @param stale the nodes of those at which the configuration keeps an earlier value
      * @param problem why the differences were not imported; empty if nobody has tried
      */
-    record Result(List<Edit> edits, boolean hasLostMost, List<Path> leftOut, String problem) {
+    record Result(List<Edit> edits, boolean hasLostMost, List<Path> leftOut, List<Path> stale, String problem) {
         Observed.Compared compared() {
             return new Observed.Compared(
                     edits,
                     List.of(),
                     Set.of(),
                     List.of(),
-                    List.of(),
+                    stale,
                     Set.of(),
                     Set.of(),
                     Map.of(),
@@ -103,7 +107,17 @@ public final class PeriodicImport {
             throw new BackendRefusedException(
                     "it shows nothing that the model knows; check the login's rights, the profile and the model");
         }
-        List<Path> leftOut = found.foreign().stream().map(Violation::path).toList();
+        List<Path> leftOut = found.foreign().stream()
+                .map(Violation::path)
+                .filter(node -> stored.model().root().descendant(node).isPresent())
+                .toList();
+        List<Path> stale = found.foreign().stream()
+                .filter(one -> !EXPECTED.contains(one.rule()))
+                .map(Violation::path)
+                .filter(node -> stored.model().root().descendant(node).isPresent()
+                        && !Nodes.at(device, node).isEmpty())
+                .distinct()
+                .toList();
         List<Edit> edits = TreeEdits.edits(stored.model(), device.root(), stored.root());
         if (edits.isEmpty()) {
             confirm(stored);
@@ -112,21 +126,23 @@ public final class PeriodicImport {
                     edits,
                     true,
                     leftOut,
+                    stale,
                     "the device shows less than half of its last import, so that is kept. If this is right, run 'trimtab drift "
                             + stored.target() + " --adopt'");
         } else if (commits && !backlog.isClosed()) {
             try {
                 commit(stored, found);
-                return new Result(List.of(), false, leftOut, "");
+                return new Result(List.of(), false, leftOut, stale, "");
             } catch (FailureException e) {
                 return new Result(
                         edits,
                         false,
                         leftOut,
+                        stale,
                         "what the device has cannot be imported: " + e.failure().message());
             }
         }
-        return new Result(edits, false, leftOut, "");
+        return new Result(edits, false, leftOut, stale, "");
     }
 
     private synchronized void commit(TargetSnapshot stored, DeviceConfiguration found) throws InterruptedException {

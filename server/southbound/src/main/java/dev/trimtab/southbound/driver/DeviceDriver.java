@@ -3,7 +3,6 @@ package dev.trimtab.southbound.driver;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
-import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -53,6 +52,7 @@ final class DeviceDriver implements Driver {
     private final Backlog backlog;
     private final SetAside setAside;
     private final Hold hold;
+    private final StartupSaver saver;
     private final OptionalReads reads;
     private final DevicePlanner planner;
     private final ChangeSender sender;
@@ -73,7 +73,8 @@ final class DeviceDriver implements Driver {
 
     private record Provisional(TimedCommit commit, Goal goal, Plan plan, Evidence evidence) {}
 
-    DeviceDriver(Drivers.Parts parts, SetAside setAside, Hold hold) {
+    DeviceDriver(Drivers.Parts parts, SetAside setAside, Hold hold, StartupSaver saver) {
+        this.saver = saver;
         this.context = parts.context();
         this.backend = parts.backend();
         this.backlog = parts.backlog();
@@ -307,6 +308,7 @@ final class DeviceDriver implements Driver {
         TargetSnapshot sent = goal.to();
         boolean isRepeated = ofParts == null && goal.isRepeated(context);
         List<Backlog.Step> steps = goal.allSteps(context);
+        Optional<String> unsaved = plan.change().isEmpty() ? Optional.empty() : saver.applied(sent);
         remember(goal, plan, own);
         recorder.add(setAside.confirmed(sent).stream().flatMap(entry -> results(entry, own.status(), own.remark())));
         Evidence evidence = ofParts == null ? own : ofParts.and(own);
@@ -318,13 +320,12 @@ final class DeviceDriver implements Driver {
                     .filter(_ -> context.marks().isUnconfirmed(sent.target(), sent.revision()))
                     .map(why -> UNTIMED + " (" + why + ")")
                     .orElse("");
-            boolean isUnsaved = context.connection().profile().save() == DeviceProfile.Save.NEVER
-                    && !plan.change().isEmpty();
+
             recorder.confirmed(
                     goal,
                     steps,
                     evidence,
-                    isUnsaved ? StartupSaver.NOT_SAVED : untimed,
+                    unsaved.orElse(untimed),
                     setAside.entries().stream()
                             .flatMap(entry -> results(entry, TargetResult.Status.REFUSED, entry.reason() + SET_ASIDE)));
         }

@@ -4,6 +4,7 @@ import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -20,6 +21,7 @@ import java.util.Optional;
 
 /** Finds out whether a backend is a device or an adapter. No other step of delivery asks. Thread-safe. */
 public final class Drivers implements AutoCloseable {
+    private final StartupSaver saver;
     private final BackendContext context;
     private final Backend backend;
     private final DeviceDriver device;
@@ -36,11 +38,12 @@ public final class Drivers implements AutoCloseable {
     public record Parts(BackendContext context, Backend backend, Backlog backlog, long term) {}
 
     public Drivers(Parts parts, SetAside setAside, Releases releases, Hold hold) {
+        this.saver = new StartupSaver(parts.context(), parts.backend(), parts.term());
         this.context = parts.context();
         this.releases = releases;
         this.hold = hold;
         this.backend = parts.backend();
-        this.device = new DeviceDriver(parts, setAside, hold);
+        this.device = new DeviceDriver(parts, setAside, hold, saver);
         this.adapter = new AdapterDriver(parts, releases, hold);
     }
 
@@ -116,5 +119,9 @@ public final class Drivers implements AutoCloseable {
     @Override
     public void close() {
         adapter.close();
+    }
+
+    public StartupSaver saver() {
+        return saver;
     }
 }

@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /** Reads one device for questions, one read at a time. Nothing is stored, and passwords are left out. Thread-safe. */
 public final class DeviceReadings {
+    public static final String NOT_CONNECTED = "the device is not connected";
+
     private static final Logger log = LoggerFactory.getLogger(DeviceReadings.class);
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
     private static final int KEPT_LEAVES_MAX = 1_000_000;
@@ -85,7 +87,7 @@ public final class DeviceReadings {
         synchronized String whyMissing() {
             return isRunning
                     ? "the device has not been read yet"
-                    : "the last read of the device is no longer in memory; ask the devices";
+                    : "the last read of the device is no longer in memory; --devices reads it now";
         }
     }
 
@@ -94,17 +96,22 @@ public final class DeviceReadings {
             return new Found(Data.unknown(reason), Coverage.NONE);
         }
 
+        /** This read in place of a later one that has failed. */
+        Found outdated(String reason) {
+            return data.configuration() == null
+                    ? nothing(reason)
+                    : new Found(data.withGap(reason + "; its matches are from an earlier read"), coverage);
+        }
+
         int leaves() {
             TargetSnapshot configuration = data.configuration();
             return configuration == null ? 1 : Math.toIntExact(Nodes.leaves(configuration.root()));
         }
 
         Data at(List<Path> nodes) {
-            return data.configuration() == null || coverage.covers(nodes)
+            return !data.gap().isEmpty() || coverage.covers(nodes)
                     ? data
-                    : new Data(
-                            data.configuration(),
-                            data.time(),
+                    : data.withGap(
                             "the device hides some of these values, or they are passwords, or they do not fit the model");
         }
     }
@@ -118,13 +125,18 @@ public final class DeviceReadings {
 
     /** Reads the top nodes of some schema nodes. Blocks. */
     public Data now(TargetSnapshot stored, List<Path> nodes) {
-        return paced(stored, tops(stored, nodes), true).at(nodes);
+        return backend.session() == 0
+                ? Data.unknown(NOT_CONNECTED)
+                : paced(stored, tops(stored, nodes), true).at(nodes);
     }
 
     /** The last such read. Starts the next one if it is due. */
     public Data last(TargetSnapshot stored, List<Path> nodes) {
         Set<Path> tops = tops(stored, nodes);
         Series reads = series.computeIfAbsent(tops, _ -> new Series());
+        if (backend.session() == 0) {
+            return earlier(reads, NOT_CONNECTED).data();
+        }
         if (reads.begin(context.clock().instant(), backend.session())) {
             Thread.ofVirtual().name("trimtab-ask-" + context.id()).start(() -> {
                 try {
@@ -139,6 +151,11 @@ public final class DeviceReadings {
         String missing = reads.whyMissing();
         Found found = kept.getIfPresent(reads);
         return found == null ? Data.unknown(missing) : found.at(nodes);
+    }
+
+    private Found earlier(Series reads, String reason) {
+        Found found = kept.getIfPresent(reads);
+        return found == null ? Found.nothing(reason) : found.outdated(reason);
     }
 
     /** A list at the top has no path of its own. */
@@ -165,7 +182,12 @@ public final class DeviceReadings {
             try {
                 turn.await(isAwaited);
                 Found found = read(stored, tops);
-                Optional.ofNullable(series.get(tops)).ifPresent(reads -> kept.put(reads, found));
+                Optional.ofNullable(series.get(tops))
+                        .ifPresent(reads -> kept.put(
+                                reads,
+                                found.data().configuration() == null
+                                        ? earlier(reads, found.data().gap())
+                                        : found));
                 return found;
             } finally {
                 turn.end();
@@ -191,7 +213,7 @@ public final class DeviceReadings {
                     .addKeyValue("target", context.id())
                     .addKeyValue("reason", stored.masked(e.toString()))
                     .log("the device cannot be read for a question");
-            return Found.nothing("the device cannot be read; the server's log has the cause");
+            return Found.nothing("the device cannot be read; see 'trimtab targets NAME', or else the server's log");
         }
     }
 
@@ -208,7 +230,14 @@ public final class DeviceReadings {
             return Found.nothing("the device shows nothing there, or its login may not read that");
         }
         return new Found(
-                new Data(device, context.clock().instant(), ""),
+                new Data(
+                        device,
+                        context.clock().instant(),
+                        "",
+                        present.foreign().stream()
+                                .map(Violation::path)
+                                .filter(node -> model.root().descendant(node).isPresent())
+                                .collect(Collectors.toUnmodifiableSet())),
                 Coverage.of(
                         model,
                         isWhole

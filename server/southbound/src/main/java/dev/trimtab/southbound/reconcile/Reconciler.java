@@ -88,7 +88,7 @@ public final class Reconciler {
         this.drivers = drivers;
         this.drift = drift;
         this.hold = hold;
-        this.saver = new StartupSaver(context, backend, parts.term());
+        this.saver = drivers.saver();
         this.turn = turn;
         this.onConfirmed = onConfirmed;
     }
@@ -183,6 +183,7 @@ public final class Reconciler {
         isNewSession = true;
         if (present == 0) {
             report.disconnected(backend.problem());
+            saver.unreachable();
         } else {
             report.connected();
             report.pending();
@@ -346,6 +347,7 @@ public final class Reconciler {
 
     private long unavailable(BackendUnavailableException failure) {
         known = known.failed();
+        saver.unreachable();
         doubt = failure.isUnanswered() ? UNANSWERED : doubt;
         try {
             context.results().requireLeadership();

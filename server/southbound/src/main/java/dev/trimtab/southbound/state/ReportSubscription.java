@@ -98,6 +98,11 @@ final class ReportSubscription {
             turn.end();
         }
 
+        @Override
+        public void polled(String error) {
+            show(error);
+        }
+
         synchronized void showFirst(String error) {
             if (!hasAnswered && backend.session() == session) {
                 onError.accept(error);

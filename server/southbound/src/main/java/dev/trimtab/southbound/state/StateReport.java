@@ -97,6 +97,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
         unsaved("");
+        notImported(List.of());
         subscriptionError("");
         report(edits);
         end();
@@ -162,13 +163,16 @@ public final class StateReport {
 
     /** The reason for doubt about some nodes. It has no keys, since the state is also for those who may not read them. */
     public static String notShown(List<Path> nodes) {
-        return NOT_SHOWN
-                + listed(nodes.stream()
-                        .map(node -> new Path(node.elements().stream()
-                                .map(element -> new PathElement(element.name()))
-                                .toList()))
-                        .distinct()
-                        .toList());
+        return NOT_SHOWN + withoutKeys(nodes);
+    }
+
+    private static String withoutKeys(List<Path> nodes) {
+        return listed(nodes.stream()
+                .map(node -> new Path(node.elements().stream()
+                        .map(element -> new PathElement(element.name()))
+                        .toList()))
+                .distinct()
+                .toList());
     }
 
     /** The first few paths, for a message. */
@@ -237,6 +241,11 @@ public final class StateReport {
                             : differences > 0 && unverified.isEmpty() ? List.of() : doubt(),
                     sync("in-sync"));
         }
+    }
+
+    /** The nodes of the model that the import of an observed device skips. */
+    public void notImported(List<Path> nodes) {
+        note("not-imported", withoutKeys(nodes));
     }
 
     /** Why a restart of the device would lose changes; empty if it would not. */

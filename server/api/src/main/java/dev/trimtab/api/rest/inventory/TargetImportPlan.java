@@ -26,6 +26,7 @@ import java.util.Map;
 /** What the devices of a file change in {@code system}. What cannot be stored becomes a fault of the table. */
 final class TargetImportPlan {
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
+    private static final String OBSERVE_ONLY = "observe-only";
     private static final int PORT_DEFAULT = 9339;
     private static final List<String> MODEL = List.of("model", "version");
 
@@ -55,6 +56,15 @@ final class TargetImportPlan {
                     match.instance().path().parent().elements().getLast().keys().getOrDefault(TargetFields.NAME, ""));
         }
         for (DeviceTable.Device device : table.devices) {
+            if (defaults.getOrDefault(OBSERVE_ONLY, MissingNode.getInstance()).asBoolean()
+                    && !device.values()
+                            .getOrDefault(OBSERVE_ONLY, MissingNode.getInstance())
+                            .asBoolean(true)) {
+                table.fault(
+                        device.line(),
+                        OBSERVE_ONLY,
+                        "it is false, but observe-only is asked for the whole file; leave out one of the two");
+            }
             system.find(TargetOperations.path(new TargetId(device.name())), Content.CONFIG, false).stream()
                     .findFirst()
                     .ifPresentOrElse(

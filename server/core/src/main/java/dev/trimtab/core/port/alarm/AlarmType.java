@@ -9,9 +9,8 @@ public record AlarmType(String name, String advice) {
     // These are here because other sources know their causes, and put them beneath their own alarms.
 
     /** Of a target as a whole; the qualifier is the backend's name, or that of a system behind it. */
-    public static final AlarmType BACKEND_UNREACHABLE = new AlarmType(
-            "backend-unreachable",
-            "Check that the backend runs, and its address and credentials. Changes wait for it.");
+    public static final AlarmType BACKEND_UNREACHABLE =
+            new AlarmType("backend-unreachable", "Check that the backend runs, and its address and credentials.");
     /** As {@link #BACKEND_UNREACHABLE}. */
     public static final AlarmType BACKEND_REFUSED = new AlarmType(
             "backend-refused", "Correct what the alarm names: the change, the login, or the target's adapter-access.");

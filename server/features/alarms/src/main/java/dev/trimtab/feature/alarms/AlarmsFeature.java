@@ -110,6 +110,8 @@ public final class AlarmsFeature implements Feature {
         trial = new RouteTrial(kernel, changeSets, logins, routes);
         backendAlarms = new BackendAlarms(targets, kernel.clock());
         violations = new Violations(kernel.store());
+        var compliance =
+                new ComplianceAlarms(kernel, backends, () -> configured().compliance(), violations);
         own = List.of(
                 backendAlarms,
                 new EffectAlarms(targets, backends),
@@ -120,8 +122,8 @@ public final class AlarmsFeature implements Feature {
                         targets,
                         () -> configured().rules(),
                         view -> configured().compliance().stream().anyMatch(rule -> rule.needsStateOf(view))),
-                new ComplianceAlarms(kernel, backends, () -> configured().compliance(), violations),
-                new SettingsAlarms(targets, kernel.models(), this::configured),
+                compliance,
+                new SettingsAlarms(targets, kernel.models(), this::configured, compliance),
                 new ModelAlarms(kernel.models()),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),

@@ -9,10 +9,13 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.feature.alarms.compliance.ComplianceAlarms;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
 import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +23,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Rules, shelves and routes that name a target or model which is not there, and so do less than they say. */
-record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> settings) implements AlarmSource {
+/** Rules, shelves and routes that name a target or model which is not there or cannot be checked, and so do less than they say. */
+record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> settings, ComplianceAlarms compliance)
+        implements AlarmSource {
     private static final AlarmType WITHOUT_EFFECT =
-            new AlarmType("setting-without-effect", "Correct the name, or take it out.");
+            new AlarmType("setting-without-effect", "Correct what the setting names, or take it out.");
+
+    private static final String UNCHECKED = "unchecked";
+
+    /** After a restart or a change, a device counts as not checked until its next comparison. */
+    private static final Duration UNCHECKED_AFTER = Duration.ofMinutes(10);
 
     @Override
     public String name() {
@@ -60,6 +69,23 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
                         .or(() -> unfit(rule))
                         .ifPresent(what -> problems.put(SettingsCheck.entry("rule", rule.name()), what)));
         problems.forEach((entry, what) -> raise(entry, what, findings));
+        compliance
+                .unchecked()
+                .ifPresentOrElse(
+                        rules -> rules.forEach(rule -> findings.raise(unchecked(rule))),
+                        () -> findings.keep(id -> id.qualifier().equals(UNCHECKED)));
+    }
+
+    /** Whoever may read the rule sees the text, so it names no target. */
+    private static Finding unchecked(ComplianceRule rule) {
+        return new Finding(
+                        WITHOUT_EFFECT.at(Resource.of(TargetId.SYSTEM, rule.entry()), UNCHECKED),
+                        Severity.WARNING,
+                        "The compliance rule " + rule.name()
+                                + " names targets that cannot be checked; 'trimtab compliance show " + rule.name()
+                                + "' says why")
+                .mendedAt("/compliance?rule=" + rule.name())
+                .after(UNCHECKED_AFTER);
     }
 
     private Optional<String> missing(Stream<String> names) {

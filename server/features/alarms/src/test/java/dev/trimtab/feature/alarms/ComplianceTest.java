@@ -1,13 +1,29 @@
 package dev.trimtab.feature.alarms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.read.AnswerSource;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.feature.alarms.compliance.ComplianceAlarms;
+import dev.trimtab.feature.alarms.compliance.Violations;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
+import dev.trimtab.feature.alarms.source.SubscriptionAlarms;
+import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,5 +92,80 @@ class ComplianceTest {
         assertThat(save("checked", "qcx != 9").text()).contains("names nothing");
         assertThat(save("absent", "qci != 9").text()).contains("matches no target");
         assertThat(rest.get(REPORT).status()).isEqualTo(404);
+    }
+
+    @Test
+    void ruleWithUncheckedTargetsIsAnAlarmThatARestartKeeps() {
+        save("checked", "qci != 2");
+        Kernel kernel = rest.platform.kernel();
+        var system = kernel.targets().require(TargetId.SYSTEM).snapshot();
+        AlarmSettings settings =
+                AlarmSettings.section(kernel.targets()).in(system.root()).in(new TargetLabels(system));
+        var gap = new AtomicReference<>("partly imported");
+        var rules = new ComplianceAlarms(
+                kernel,
+                (stored, _, _) -> AnswerSource.Data.of(stored, String.valueOf(gap.get())),
+                settings::compliance,
+                new Violations(rest.store));
+        var alarms = new SettingsAlarms(kernel.targets(), kernel.models(), () -> settings, rules);
+        Seen atStart = Seen.by(alarms);
+
+        assertThat(Seen.by(rules).raised()).isEmpty();
+        Finding finding = Seen.by(alarms).raised().getFirst();
+        assertThat(finding.text()).contains("qci", "cannot be checked");
+        assertThat(finding.delay()).isPositive();
+        assertThat(atStart.keeps(finding.id())).isTrue();
+
+        gap.set("");
+        Seen.by(rules);
+        assertThat(Seen.by(alarms).raised()).isEmpty();
+        assertThat(Seen.by(alarms).keeps(finding.id())).isFalse();
+    }
+
+    @Test
+    void alarmOfASubscriptionStaysWhileItsOutcomeIsUnknown() {
+        String connection = SYSTEM + "/targets/target/acme/connection";
+        var alarms = new SubscriptionAlarms(rest.platform.kernel().targets(), List::of, _ -> true);
+        AlarmId id = alarms.types().getFirst().at(Resource.of(new TargetId("acme")));
+
+        rest.put(connection, "{'address': '127.0.0.1'}");
+        assertThat(Seen.by(alarms).keeps(id)).isTrue();
+
+        rest.patch(connection, "{'telemetry': false}");
+        assertThat(Seen.by(alarms).keeps(id)).isFalse();
+    }
+
+    /** One check of a source, without the delays of the alarm list. */
+    private record Seen(List<Finding> raised, List<Predicate<AlarmId>> kept) implements Findings {
+        static Seen by(AlarmSource source) {
+            var seen = new Seen(new ArrayList<>(), new ArrayList<>());
+            assertThatNoException().isThrownBy(() -> source.check(seen));
+            return seen;
+        }
+
+        boolean keeps(AlarmId id) {
+            return kept.stream().anyMatch(one -> one.test(id));
+        }
+
+        @Override
+        public void raise(Finding finding) {
+            raised.add(finding);
+        }
+
+        @Override
+        public void explain(AlarmId cause, AlarmId effects) {}
+
+        @Override
+        public void keep(Predicate<AlarmId> unknown) {
+            kept.add(unknown);
+        }
+
+        @Override
+        public void keepBriefly(Predicate<AlarmId> unknown) {}
+
+        @Override
+        public boolean isRaised(AlarmId id) {
+            return false;
+        }
     }
 }

@@ -80,7 +80,7 @@ public final class RolloutsFeature implements Feature {
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(subjects.supersessions);
+        return List.of(subjects.supersessions, new ObservedMembers(subjects.supersessions::watched));
     }
 
     @Override

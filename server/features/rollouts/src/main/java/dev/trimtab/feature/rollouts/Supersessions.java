@@ -15,6 +15,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.observe.PresentTree;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,10 @@ final class Supersessions implements AdmissionCheck {
         if (order.template() == null && !order.isOfPlaces()) {
             open.put(instance, order);
         }
+    }
+
+    Collection<Order> watched() {
+        return open.values();
     }
 
     void unwatch(String instance) {

@@ -45,6 +45,9 @@ final class StatePoller {
     /** The reads that have not begun. All who ask until then share one. */
     private final Map<SchemaNode, CompletableFuture<List<Gap>>> waiting = new ConcurrentHashMap<>();
 
+    /** Why the last read of a node has failed. */
+    private final Map<SchemaNode, String> unread = new ConcurrentHashMap<>();
+
     private final Set<SchemaNode> failing = ConcurrentHashMap.newKeySet();
     private final ReentrantLock turn = new ReentrantLock(true);
 
@@ -110,6 +113,13 @@ final class StatePoller {
             try {
                 waiting.remove(top, done);
                 List<Backend.Reading> found = read(top, gaps);
+                unread.compute(
+                        top,
+                        (_, _) -> gaps.isEmpty()
+                                ? null
+                                : "the state at " + top.path() + " cannot be read: "
+                                        + gaps.getFirst().reason());
+                follower.polled(unread.values().stream().sorted().findFirst().orElse(""));
                 found.forEach(one -> one.unreadable().forEach((path, reason) -> gaps.add(new Gap(path, reason))));
                 follower.told(List.of(top.path()), found);
                 follower.flush();

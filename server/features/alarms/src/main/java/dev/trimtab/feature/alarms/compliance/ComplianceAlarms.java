@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.compliance;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -29,19 +31,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the compliance rules, and raises one alarm for each that is violated. A target is checked again only when it or its rules change. */
 public final class ComplianceAlarms implements AlarmSource {
-    private static final AlarmType NOT_COMPLIANT =
-            new AlarmType("not-compliant", "Look at the rule's violations, and correct them.");
+    private static final AlarmType NOT_COMPLIANT = new AlarmType(
+            "not-compliant",
+            "Look at the rule's violations, and correct them. A target that cannot be checked keeps its earlier ones.");
 
     private final Targets targets;
     private final AnswerSource source;
     private final Supplier<List<ComplianceRule>> configured;
     private final Violations violations;
     private final InstantSource clock;
-    private TargetCache<Set<String>> violated = new TargetCache<>();
+    private TargetCache<Outcome> violated = new TargetCache<>();
+
+    /** The digests of the rules that the last check could not answer for all their targets; null before the first check. */
+    private volatile @Nullable Set<String> unchecked;
     /** Null at the start and after a failure. */
     private @Nullable List<ComplianceRule> rules;
     /** The digests of the rules of each target. */
     private Map<String, List<String>> ofTarget = Map.of();
+
+    /** The digests of the rules that one target violates, and of those whose answer has a gap. */
+    private record Outcome(Set<String> violated, Set<String> unchecked) {}
 
     public ComplianceAlarms(
             Kernel kernel, AnswerSource source, Supplier<List<ComplianceRule>> configured, Violations violations) {
@@ -71,7 +80,7 @@ public final class ComplianceAlarms implements AlarmSource {
                 assign(now);
             }
             rules = now;
-            checkTargets(now).forEach(found::addAll);
+            checkTargets(now).forEach(one -> found.addAll(one.violated()));
             violations.flush();
         } catch (RuntimeException e) {
             rules = null;
@@ -91,6 +100,14 @@ public final class ComplianceAlarms implements AlarmSource {
                         .mendedAt("/compliance?rule=" + rule.name())));
     }
 
+    /** The rules that miss some of their targets, whose model they fit. Empty before the first check. Thread-safe. */
+    public Optional<List<ComplianceRule>> unchecked() {
+        return Optional.ofNullable(unchecked)
+                .map(digests -> configured.get().stream()
+                        .filter(rule -> digests.contains(rule.digest()))
+                        .toList());
+    }
+
     private void assign(List<ComplianceRule> now) {
         ofTarget = new HashMap<>();
         for (ComplianceRule rule : now) {
@@ -103,7 +120,7 @@ public final class ComplianceAlarms implements AlarmSource {
         violations.begin(ofTarget::containsKey);
     }
 
-    private List<Set<String>> checkTargets(List<ComplianceRule> now) {
+    private List<Outcome> checkTargets(List<ComplianceRule> now) {
         Map<String, RowQuestion> questions = new HashMap<>();
         now.forEach(rule -> questions.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
         Map<String, RowQuestion> ofDevices = new HashMap<>();
@@ -115,7 +132,7 @@ public final class ComplianceAlarms implements AlarmSource {
                 : targets.all().stream()
                         .filter(view -> !rulesOf(view).isEmpty())
                         .toList();
-        return violated.of(
+        List<Outcome> outcomes = violated.of(
                 views,
                 view -> List.of(
                         rulesOf(view),
@@ -123,10 +140,34 @@ public final class ComplianceAlarms implements AlarmSource {
                         view.snapshot().time(),
                         view.model().id(),
                         view.reported(),
+                        rulesOf(view).stream()
+                                .map(rule -> stored(view, Objects.requireNonNull(questions.get(rule)))
+                                        .unreadable())
+                                .toList(),
                         lastReads(view, ofDevices).values().stream()
                                 .map(data -> List.of(data.time(), data.gap()))
                                 .toList()),
                 view -> check(view, questions, lastReads(view, ofDevices)));
+        Set<String> gaps = new HashSet<>();
+        outcomes.forEach(one -> gaps.addAll(one.unchecked()));
+        // What the store covers changes without a revision, so it is not cached.
+        for (TargetView view : views) {
+            for (String rule : rulesOf(view)) {
+                if (!gaps.contains(rule)
+                        && !ofDevices.containsKey(rule)
+                        && !stored(view, Objects.requireNonNull(questions.get(rule)))
+                                .gap()
+                                .isEmpty()) {
+                    gaps.add(rule);
+                }
+            }
+        }
+        unchecked = gaps;
+        return outcomes;
+    }
+
+    private AnswerSource.Data stored(TargetView view, RowQuestion question) {
+        return question.data(view.snapshot(), source, AnswerSource.From.STORE).get();
     }
 
     /** By the digests of the rules that ask this target's device. */
@@ -148,8 +189,7 @@ public final class ComplianceAlarms implements AlarmSource {
         return ofTarget.getOrDefault(view.snapshot().target().value(), List.of());
     }
 
-    private Set<String> check(
-            TargetView view, Map<String, RowQuestion> questions, Map<String, AnswerSource.Data> reads) {
+    private Outcome check(TargetView view, Map<String, RowQuestion> questions, Map<String, AnswerSource.Data> reads) {
         Map<String, RowQuestion.Result> results = new HashMap<>();
         for (String rule : rulesOf(view)) {
             RowQuestion question = Objects.requireNonNull(questions.get(rule));
@@ -158,9 +198,12 @@ public final class ComplianceAlarms implements AlarmSource {
                         rule,
                         question.ask(
                                 new VisibleTarget(view, Visibility.MASKED),
-                                reads.getOrDefault(rule, AnswerSource.Data.of(view.snapshot(), ""))));
+                                reads.getOrDefault(rule, stored(view, question).withGap(""))));
             }
         }
-        return violations.update(view.snapshot().target(), results, clock.instant());
+        return new Outcome(
+                violations.update(view.snapshot().target(), results, clock.instant()),
+                Set.copyOf(Maps.filterValues(results, result -> !result.gap().isEmpty())
+                        .keySet()));
     }
 }

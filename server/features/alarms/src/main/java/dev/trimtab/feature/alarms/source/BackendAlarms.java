@@ -17,6 +17,7 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.state.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +34,13 @@ import java.util.stream.Stream;
 /** Backends and the systems behind them, as {@code /system/targets/target/state} shows them. */
 public final class BackendAlarms implements AlarmSource {
     private static final AlarmType DRIFTED = new AlarmType(
-            "backend-drifted", "Look at the differences. Send the configuration again, or adopt what the backend has.");
+            "backend-drifted",
+            "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
     private static final AlarmType NOT_VERIFIED = new AlarmType(
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
+    private static final AlarmType NOT_SAVED = new AlarmType(
+            "backend-not-saved",
+            "Check the login's rights and the device's storage. The server tries again every minute.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType LEFT_BEHIND = new AlarmType(
             "objects-left-behind", "Import them, or delete them in the system. Trimtab leaves them alone.");
@@ -98,6 +103,7 @@ public final class BackendAlarms implements AlarmSource {
                 AlarmType.BACKEND_REFUSED,
                 DRIFTED,
                 NOT_VERIFIED,
+                NOT_SAVED,
                 BEHIND,
                 LEFT_BEHIND,
                 OF_ADAPTER);
@@ -201,6 +207,7 @@ public final class BackendAlarms implements AlarmSource {
                         "it is set aside, and other changes go on"));
             }
 
+            checkSaved(isConnected);
             String error = state.text("last-error");
             switch (sync) {
                 case "unreachable" -> {
@@ -230,7 +237,7 @@ public final class BackendAlarms implements AlarmSource {
                             DRIFTED,
                             Severity.MINOR,
                             "differs from the configuration",
-                            state.at("drift").number("differences") + " differences"));
+                            differences(state.at("drift").number("differences"))));
                 case "not-verified" -> {
                     if (!isSettled(state)) {
                         Finding doubt = state.text("cause").equals(Cause.NO_ANSWER.word())
@@ -248,6 +255,15 @@ public final class BackendAlarms implements AlarmSource {
                         add(unknown.passing, name, AlarmType.BACKEND_UNREACHABLE);
                     }
                 }
+            }
+        }
+
+        private void checkSaved(boolean isConnected) {
+            String unsaved = state.text("unsaved");
+            if (unsaved.startsWith(StartupSaver.FAILED)) {
+                findings.raise(finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", unsaved));
+            } else if (!isConnected || unsaved.startsWith(StartupSaver.WAITING)) {
+                add(unknown.lasting, name, NOT_SAVED);
             }
         }
 
@@ -372,5 +388,9 @@ public final class BackendAlarms implements AlarmSource {
 
     private static String because(String text, String reason) {
         return reason.isEmpty() ? text : text + ": " + reason;
+    }
+
+    private static String differences(long count) {
+        return count + (count == 1 ? " difference" : " differences");
     }
 }

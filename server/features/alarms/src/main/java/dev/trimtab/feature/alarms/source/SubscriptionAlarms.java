@@ -11,6 +11,7 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -41,9 +42,7 @@ public record SubscriptionAlarms(
             String error = state.text("subscription-error");
             if (!error.isEmpty()) {
                 var target = new TargetId(name);
-                if (targets.findLoaded(target)
-                        .filter(hasComplianceRuleOnState.or(this::hasAlarmRule))
-                        .isPresent()) {
+                if (needed(target).isPresent()) {
                     findings.raise(new Finding(
                                     FAILED.at(Resource.of(target)),
                                     Severity.MAJOR,
@@ -53,6 +52,19 @@ public record SubscriptionAlarms(
                 }
             }
         });
+        // A new session has no error yet, and its first report may be only a part of the state.
+        findings.keep(id ->
+                needed(id.target()).filter(view -> view.reported().isEmpty()).isPresent());
+        findings.keepBriefly(id -> needed(id.target()).isPresent());
+    }
+
+    /** The target, if the server subscribes to its state and a rule depends on that. */
+    private Optional<TargetView> needed(TargetId target) {
+        return targets.settings(target)
+                .filter(settings -> settings.backends().values().stream()
+                        .anyMatch(one -> one.telemetry().isEnabled()))
+                .flatMap(_ -> targets.findLoaded(target))
+                .filter(hasComplianceRuleOnState.or(this::hasAlarmRule));
     }
 
     private boolean hasAlarmRule(TargetView view) {
