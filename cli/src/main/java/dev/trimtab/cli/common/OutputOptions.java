@@ -46,7 +46,7 @@ public final class OutputOptions {
         return asked;
     }
 
-    boolean forPeople() {
+    public boolean forPeople() {
         return form == Form.table;
     }
 

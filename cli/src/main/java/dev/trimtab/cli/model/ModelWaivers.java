@@ -1,5 +1,7 @@
 package dev.trimtab.cli.model;
 
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -40,13 +42,20 @@ final class ModelWaivers {
         var rule = enforce.argument("RULE", "the rule's name, from 'trimtab models waivers'");
         enforce.changes(api -> {
             ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
-            if (ModelUpdate.setting(api, model, "waiver")
-                    .noneMatch(one -> one.path("rule").asText().equals(rule.get()))) {
+            if (!waives(api, model, rule.get())) {
                 throw new WrongInputException("the rule '" + rule.get() + "' is not waived");
             }
+List<String> others = ModelSecrets.added(api, name.get(), "").stream().filter(other -> !other.version().equals(model.version()) && waives(api, other, rule.get())).map(ModelDto::version).toList();
+if (!others.isEmpty()) {
+enforce.terminal().warn(Plain.line("other versions keep the waiver: {}", others));
+}
             return commit(new OperationDto("delete", "system", null, entry(model, rule.get()), null));
         });
     }
+
+private static boolean waives(ApiClient api, ModelDto model, String rule) {
+return ModelUpdate.setting(api, model, "waiver").anyMatch(one -> one.path("rule").asText().equals(rule));
+}
 
     static void list(Declaration list) {
         var name = list.argument("MODEL", "the model's name");

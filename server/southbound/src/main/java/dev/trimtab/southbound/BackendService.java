@@ -1,5 +1,7 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.observe.ImportRemarks;
+import dev.trimtab.core.command.Objection;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -183,7 +185,7 @@ public final class BackendService {
      * The comparison of one backend, as one principal may see it.
      *
      * @param checked empty if it could not be compared
-     * @param reason why it could not
+     * @param reason why it, or a part of it, could not
      * @param isCut whether there are more differences than are listed
      */
     public record VisibleDrift(
@@ -399,7 +401,7 @@ public final class BackendService {
                 Map.of(target, visible.revision()),
                 "taken over from the backend",
                 joined(
-                        visible.view().snapshot().masked(drift.notAdopted(edits)),
+                        visible.view().snapshot().masked(joined(drift.notAdopted(edits), visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
     }
@@ -408,7 +410,7 @@ public final class BackendService {
      * The preview of an import: the nodes that it takes and those that it leaves out.
      *
      * @param json the configuration, with secrets masked as everywhere
-     * @param deleted the configured nodes that the backend does not have
+     * @param deleted the configured nodes that the backend does not have, or has with an attribute
      * @param notices of its dry run, with the rules that the configuration then breaks
      * @param refusal why the import would be refused; empty if it would not
      */
@@ -422,13 +424,14 @@ public final class BackendService {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
         ImportPlan plan = plan(visible, backend, paths);
-        Takeover change = takeover(plan, visible, backend);
+var remarks = new ImportRemarks(plan, visible);
         Notices notices = Notices.NONE;
         String refusal = "";
         try {
-            CommitResult tried =
-                    transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
-            notices = tried.notices();
+remarks.requireMatch();
+CommitResult tried = tryOut(principal, takeover(plan, visible, backend, ""));
+notices = tried.notices().withWarnings(Stream.concat(Stream.of(remarks.emptyPaths(), remarks.dueToPaths(tried.notices())),
+tried.objections().stream().filter(one -> one instanceof Objection.Diverted || one.check() == Check.LOCK).map(one -> "it would not be made at once: " + one.message())).filter(text -> !text.isEmpty()).toList());
             tried.requireNoDenialBut(Check.LOCK);
         } catch (FailureException e) {
             refusal = e.failure().message();
@@ -438,10 +441,12 @@ public final class BackendService {
                 plan.taken().foreign().stream()
                         .map(one -> masked(visible.model().root(), one))
                         .toList(),
-                deleted(plan, visible),
-                plan.empty().isEmpty() ? notices : notices.withWarning(nothingAt(plan)),
-                refusal);
-    }
+remarks.deleted(), notices, refusal);
+}
+
+private CommitResult tryOut(Principal principal, Takeover change) {
+return transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
+}
 
     private static Violation masked(SchemaNode root, Violation foreign) {
         boolean isSecret = SecretKeys.areIn(root, foreign.path())
@@ -474,7 +479,10 @@ public final class BackendService {
             Function<Takeover, T> commit) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
         ImportPlan plan = plan(visible, backend, paths);
-        Takeover change = takeover(plan, visible, backend);
+var remarks = new ImportRemarks(plan, visible);
+remarks.requireMatch();
+String advice = plan.whole() == null ? "" : remarks.dueToPaths(tryOut(principal, takeover(plan, visible, backend, "")).notices());
+Takeover change = takeover(plan, visible, backend, joined(remarks.summary(), advice));
         if (isDryRun) {
             return commit.apply(change);
         }
@@ -498,16 +506,8 @@ public final class BackendService {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
-    private Takeover takeover(ImportPlan plan, VisibleTarget visible, String backend) {
+    private Takeover takeover(ImportPlan plan, VisibleTarget visible, String backend, String remark) {
         TargetId target = visible.view().snapshot().target();
-        List<Path> deleted = deleted(plan, visible);
-        int skipped = plan.taken().foreign().size();
-        String remark = joined(
-                skipped == 0 ? "" : "nodes that do not fit the model stay on the backend: " + skipped,
-                deleted.isEmpty()
-                        ? ""
-                        : "deleted from the configuration, since the backend does not have it: "
-                                + StateReport.listed(deleted));
         // Only another import can have changed an observed target meanwhile.
         return new Takeover(
                 plan.operations(),
@@ -515,19 +515,8 @@ public final class BackendService {
                         ? Map.of()
                         : Map.of(target, Objects.requireNonNullElse(plan.taken().basis(), visible.revision())),
                 "imported from the backend",
-                joined(remark, visible.isWhole() ? nothingAt(plan) : ""),
+                remark,
                 Map.of(target, Lineage.importFrom(backends.named(target, backend))));
-    }
-
-    private static String nothingAt(ImportPlan plan) {
-        return plan.empty().isEmpty() ? "" : "the backend has nothing to import at " + StateReport.listed(plan.empty());
-    }
-
-    private static List<Path> deleted(ImportPlan plan, VisibleTarget target) {
-        return plan.deleted().stream()
-                .map(node -> node.instance().path())
-                .filter(target.visibility()::visible)
-                .toList();
     }
 
     private ImportPlan plan(VisibleTarget target, String backend, List<Path> paths) {

@@ -52,7 +52,9 @@ final class ConfiguredRouter implements AutoCloseable {
               namespace "urn:net";
               prefix n;
               extension openconfig-hashed-value;
+              typedef node-instance-identifier { type string; }
               container net {
+                leaf hidden { type node-instance-identifier; }
                 leaf host { type string; }
                 leaf password { type string; n:openconfig-hashed-value; }
                 leaf-list dns { type string; }

@@ -44,8 +44,7 @@ class DeviceImportTest {
         String before = stored();
         assertThat(preview("/net/dns").foreign()).isEmpty();
         assertThat(preview(PORT).foreign()).hasSize(1);
-        assertThat(preview("/net/password").notices().warnings())
-                .containsExactly("the backend has nothing to import at /net/password");
+        assertThat(preview("/net/password").refusal()).isEqualTo("the backend has nothing to import at /net/password");
 
         CommitResult imported = router.importOnly("/net/rule", "/net/rule[id=2]", PORT + "/mtu", "/net/password");
 
@@ -56,6 +55,7 @@ class DeviceImportTest {
         router.undo(imported);
         assertThat(stored()).isEqualTo(before);
         assertThat(router.device().told()).isEqualTo(sent);
+        assertThatThrownBy(() -> router.importOnly("/net/rule[id=9]")).hasMessageContaining("nothing to import at");
         assertThatThrownBy(() -> router.importOnly("/net/ntp")).hasMessageContaining("no node 'ntp'");
         assertThatThrownBy(() -> router.importOnly(PORT + "/name")).hasMessageContaining("is a key");
     }
@@ -121,4 +121,45 @@ class DeviceImportTest {
 
         assertThat(router.device().configuration()).contains("****", "mgmt").doesNotContain("1500");
     }
+
+@Test
+void entriesAreStoredInTheOrderOfTheDevice() {
+router.importOnly("/net/rule[id=3]", "/net/rule[id=1]/action");
+String before = stored();
+assertThat(before).containsSubsequence("pass", "drop").doesNotContain("log");
+
+CommitResult second = router.importOnly("/net/rule[id=2]");
+
+assertThat(stored()).containsSubsequence("pass", "log", "drop");
+assertThat(router.drift()).isEmpty();
+router.undo(second);
+assertThat(stored()).isEqualTo(before);
+assertThat(router.device().told()).isEmpty();
+}
+
+@Test
+void deactivatingMostOfTheConfigurationIsNoReset() {
+router.importOnly(PORT);
+router.device().reportJson(PORT, INACTIVE);
+router.drift();
+BackendService service = router.service();
+
+assertThat(service.drift(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
+assertThat(service.adoption(TestServer.ADMIN, ROUTER).remark()).contains("deactivated", "trimtab import router");
+assertThat(service.importing(TestServer.ADMIN, ROUTER, "", true, BackendService.Takeover::remark))
+.contains("deactivated", PORT).doesNotContain("not fit", "not have");
+router.importOnly(PORT);
+assertThat(stored()).doesNotContain("mgmt");
+assertThat(router.device().told()).isEmpty();
+}
+
+@Test
+void otherPrefixesInAPathAreNoDrift() {
+router.set("/net/hidden", "'/old:net/old:host'");
+
+router.device().configure("/net/hidden", json("'/net:net/host'"));
+assertThat(router.drift()).isEmpty();
+router.device().configure("/net/hidden", json("'/n:net/n:dns'"));
+assertThat(router.drift()).containsExactly("/net/hidden");
+}
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -45,16 +47,16 @@ public final class StoredViolations {
     }
 
     /** Leaves out what the author of a command may not read, and warns of the rest. */
-    Notices seenBy(Principal author, Notices whole) {
+    Notices seenBy(Command command, Notices whole) {
         if (whole.broken().isEmpty()) {
             return whole;
         }
         Map<TargetId, BrokenRules> seen = new TreeMap<>(whole.broken());
-        seen.replaceAll((target, all) -> seenBy(authorizer.decide(author, Action.READ, target), all));
+        seen.replaceAll((target, all) -> seenBy(authorizer.decide(command.principal(), Action.READ, target), all));
         seen.values().removeIf(rules -> rules.listed().isEmpty());
         return whole.withBroken(seen)
                 .withWarnings(seen.entrySet().stream()
-                        .map(one -> warning(one.getKey(), one.getValue()))
+                        .map(one -> warning(one.getKey(), one.getValue(), command.lineageAt(one.getKey())))
                         .toList());
     }
 
@@ -78,9 +80,10 @@ public final class StoredViolations {
         return reader.isEverything() || reader.allows(path);
     }
 
-    private static String warning(TargetId target, BrokenRules broken) {
-        return "target " + target + " has violations of its model after this change: " + broken.total()
+    private static String warning(TargetId target, BrokenRules broken, Lineage lineage) {
+boolean areAll = lineage.importedFrom() != null && !lineage.isUndo();
+        return "target " + target + (areAll ? " has violations of its model after this change: " : " gets violations of its model with this change: ") + broken.total()
                 + ", such as at " + broken.listed().getFirst().violation().path()
-                + ". They block no other change; 'trimtab violations " + target + "' lists them";
+                + ". They block no other change; 'trimtab violations " + target + "' lists all";
     }
 }

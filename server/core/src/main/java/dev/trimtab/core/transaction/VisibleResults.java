@@ -36,7 +36,7 @@ final class VisibleResults {
         // It is committed, so nothing may refuse it any more.
         CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> changes.of(whole, command.principal())
                 .withAllocated(allocated.of(command, whole.targets()))
-                .withNotices(violations.seenBy(command.principal(), whole.notices()))
+                .withNotices(violations.seenBy(command, whole.notices()))
                 .asUndo(command.isUndoAtBackends())
                 .withEffects(effects.get()));
         return command.dryRun()
@@ -54,7 +54,7 @@ final class VisibleResults {
         return whole.seen(
                 dryRuns.of(allowed, whole.changes()),
                 mistaken -> failures.of(command, mistaken),
-                violations.seenBy(command.principal(), whole.notices()));
+                violations.seenBy(command, whole.notices()));
     }
 
     VisibleFailures failures() {

@@ -315,4 +315,11 @@ class StoredViolationsTest {
                         .failure())
                 .violations();
     }
+
+@Test
+void undoSaysThatItCountsOnlyWhatItAdds() {
+importDevice();
+
+assertThat(undo(server.commit(delete("/port[name=a]"))).notices().warnings()).singleElement().asString().contains("gets violations of its model with this change");
+}
 }

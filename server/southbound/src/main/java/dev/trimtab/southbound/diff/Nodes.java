@@ -181,7 +181,7 @@ public final class Nodes {
         return others;
     }
 
-    private static List<SchemaNode> inOtherCases(SchemaNode node) {
+    public static List<SchemaNode> inOtherCases(SchemaNode node) {
         return node.choices().stream()
                 .flatMap(own -> requireNonNull(node.parent()).children().stream()
                         .filter(sibling -> sibling.config()

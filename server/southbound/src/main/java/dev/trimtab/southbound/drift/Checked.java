@@ -6,7 +6,7 @@ import java.util.Optional;
  * One backend's answer to a request for its drift.
  *
  * @param drift empty if it could not be compared
- * @param reason why it could not; otherwise empty
+ * @param reason why it, or a part of it, could not; otherwise empty
  */
 public record Checked(String backend, Optional<Drift> drift, String reason) {
     public static Checked unknown(String backend, String reason) {

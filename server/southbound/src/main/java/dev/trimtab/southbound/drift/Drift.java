@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -100,7 +101,7 @@ public record Drift(
                 .filter(orders::containsKey)
                 .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
                         .reversed())
-                .forEach(list -> operations.addFirst(replace(target, list, inDeviceOrder(now, list, added))));
+                .forEach(list -> operations.addFirst(replace(target, list, DeviceOrder.json(now, list, orders.getOrDefault(list, List.of()), added))));
         return operations;
     }
 
@@ -119,28 +120,6 @@ public record Drift(
 
     private static Operation replace(TargetId target, Path path, String json) {
         return new Operation.Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
-    }
-
-    /** Our entries and the added ones. One that the device does not show stays behind the one that it follows here. */
-    private String inDeviceOrder(TargetSnapshot now, Path list, Map<Path, String> added) {
-        Map<Path, String> ours = new LinkedHashMap<>();
-        Nodes.at(now, list)
-                .forEach(entry -> ours.put(
-                        entry.instance().path(),
-                        JsonWriter.text(entry.instance().schema(), entry.node())));
-        List<Path> order = new ArrayList<>(orders.getOrDefault(list, List.of()));
-        order.removeIf(entry -> !ours.containsKey(entry) && !added.containsKey(entry));
-        Set<Path> shown = Set.copyOf(order);
-        Path previous = null;
-        for (Path entry : ours.keySet()) {
-            if (!shown.contains(entry)) {
-                order.add(order.indexOf(previous) + 1, entry);
-            }
-            previous = entry;
-        }
-        return order.stream()
-                .map(entry -> ours.getOrDefault(entry, added.get(entry)))
-                .collect(Collectors.joining(",", "[", "]"));
     }
 
     /** The value of a difference's node in a configuration. */

@@ -137,7 +137,7 @@ public final class DriftWatch implements Controller {
         TargetSnapshot now = context.targets().require(target).snapshot();
         if (Observed.of(() -> drivers.get().observe(now, true)) instanceof Observed.Compared found
                 && !found.unfit().isEmpty()) {
-            return new Checked(context.id().name(), Optional.of(drift(found, _ -> true)), "");
+            return new Checked(context.id().name(), Optional.of(drift(found, _ -> true)), found.remark());
         }
         return unknown("it has refused a change");
     }
@@ -535,7 +535,7 @@ public final class DriftWatch implements Controller {
     private Drift show(Observed.Compared compared, long doubts, Predicate<Edit> counts) {
         Drift drift = drift(compared, counts);
         failures = 0;
-        last = new Checked(context.id().name(), Optional.of(drift), "");
+        last = new Checked(context.id().name(), Optional.of(drift), compared.remark());
         settled = drift.count() == 0 ? null : settled;
         if (!compared.unknown().isEmpty()) {
             context.report().unverified(Cause.NOT_SHOWN, StateReport.notShown(compared.unknown()));

@@ -67,7 +67,7 @@ public final class PeriodicImport {
                     Map.of(),
                     hasLostMost,
                     List.of(),
-                    true);
+ true, "");
         }
     }
 

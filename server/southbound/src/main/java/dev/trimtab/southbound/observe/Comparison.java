@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.observe;
 
+import dev.trimtab.southbound.diff.XPathPrefixes;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -82,7 +83,7 @@ public final class Comparison {
             kept += theirs.isPresent() ? 1 : 0;
             if (theirs.isEmpty()
                     ? !Nodes.isDefault(schema, ours.node()) || present.hasAttribute(at.path())
-                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))) {
+                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get())) && !isSameXPath(ours, theirs.get())) {
                 add(ours, theirs);
             }
         } else if (theirs.isEmpty() && Nodes.isEntity(at)) {
@@ -91,6 +92,11 @@ public final class Comparison {
             Nodes.below(given, at).forEach(this::compare);
         }
     }
+
+private boolean isSameXPath(Match ours, NormalizedNode theirs) {
+SchemaNode schema = ours.instance().schema();
+return schema.kind() == Kind.LEAF && XPathPrefixes.isXPath(schema.type()) && ours.node().body() instanceof String one && theirs.body() instanceof String other && new XPathPrefixes(given.model()).isSame(one, other);
+}
 
     private NormalizedNode withoutOthers(Match ours, NormalizedNode theirs) {
         return isShared.test(ours) ? LeafListValues.common(ours.instance().schema(), theirs, ours.node()) : theirs;

@@ -32,7 +32,7 @@ public sealed interface Observed {
      * @param hasLostMost whether it lacks most of the configuration, as after a reset
      * @param others all that others have configured in what was read
      * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
-     *
+     * @param remark why nodes are unknown, where the device tells; otherwise empty
      */
     record Compared(
             List<Edit> edits,
@@ -45,7 +45,7 @@ public sealed interface Observed {
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
             List<Edit.Delete> others,
-            boolean isConclusive)
+            boolean isConclusive, String remark)
             implements Observed {
         public Stream<Edit> differences() {
             return Stream.concat(edits.stream(), unfit.stream());

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaAction;
@@ -32,6 +34,9 @@ class EditsTest {
             module m {
               yang-version 1.1; namespace urn:m; prefix own;
               import ietf-inet-types { prefix inet; }
+              import ietf-yang-types { prefix yang; }
+              leaf select { type yang:xpath1.0; }
+              choice zone { leaf city { type string; } container offset { leaf hours { type int8; } } }
               list address { key ip; leaf ip { type inet:ipv6-address; } leaf length { type uint8; } }
               identity kind; identity red { base kind; }
               leaf name { type string; }
@@ -219,4 +224,48 @@ class EditsTest {
                         + "<reset><why>&lt;&#13;</why></reset></port></action>");
         assertThat(CODEC.output(reset, data("<count xmlns='urn:m'>3</count>"))).isEqualTo("{\"m:count\":3}");
     }
+
+@ParameterizedTest
+@CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+            own;  /own:port/own:speed;     own; /own:port/own:speed
+            x;    /x:port[x:id='x:red'];   x;   /x:port[x:id='x:red']
+            inet; /inet:name;              inet; /inet:name
+            x;    //x:id[. = 'x:text'];    m;   //m:id[. = 'x:text']
+            x;    count(/child::x:*) = $n; m;   count(/child::m:*) = $n
+            """)
+void xpathIsWrittenBackWithItsNamespaces(String prefix, String text, String storedPrefix, String stored) throws IOException {
+String xml = "<select xmlns=\"urn:m\" xmlns:%s=\"urn:m\">%s</select>";
+String present = xml.formatted(prefix, text);
+String json = new String(JsonData.at(CODEC.read(data(present)), Path.parse("/select")).orElseThrow(), UTF_8);
+
+assertThat(edits(update("/select", json), "")).containsExactly(xml.formatted(storedPrefix, stored));
+assertThat(edits(update("/select", '"' + text + '"'), present)).as("as earlier releases stored it").isEmpty();
+assertThat(edits(update("/select", "\"/m:hop\""), present)).hasSize(1);
+}
+
+@Test
+void xpathInTheFormOfJsonGetsAllItsPrefixes() throws IOException {
+assertThat(edits(update("/select", "\"/m:rule[id='a/b']/id\""), ""))
+.containsExactly("<select xmlns=\"urn:m\" xmlns:m=\"urn:m\">/m:rule[m:id='a/b']/m:id</select>");
+}
+
+@Test
+void xpathIntoAnUnknownModuleIsUnreadable() throws IOException {
+assertThat(CODEC.read(data("<select xmlns:own='urn:other'>/own:name</select>")).unreadable().get(Path.parse("/select"))).contains("urn:other");
+}
+
+@ParameterizedTest
+@CsvSource({"/offset", "/offset/hours"})
+void onlyTheNewCaseIsSent(String deleted) throws IOException {
+var change = new BackendChange(1, List.of(Path.parse(deleted)), List.of(), update("/city", "\"Rome\"").updates());
+
+assertThat(edits(change, "<offset><hours>1</hours></offset>")).containsExactly("<city xmlns=\"urn:m\">Rome</city>");
+}
+
+@Test
+void emptyContainerDisplacesNoCase() throws IOException {
+var change = new BackendChange(1, List.of(Path.parse("/city")), List.of(), update("/offset", "{}").updates());
+
+assertThat(edits(change, "<city>Rome</city>")).singleElement().asString().contains("remove").doesNotContain("offset");
+}
 }

@@ -29,7 +29,8 @@ public final class DataNode {
     private final String value;
     private final Map<SchemaNode, Map<List<String>, DataNode>> children;
     private final Set<String> unknown;
-    private boolean isUnreadable;
+    /** Why its value cannot be read; empty if it can. */
+private String fault = "";
     /** Those that may change its meaning. */
     private Map<String, String> attributes = Map.of();
 
@@ -41,10 +42,14 @@ public final class DataNode {
         this.unknown = hasValue(schema) ? Set.of() : new LinkedHashSet<>();
     }
 
-    /** A leaf whose value has U+FFFD in place of something that could not be decoded. */
-    static DataNode unreadable(SchemaNode schema, String value) {
+private boolean isUnreadable() {
+return !fault.isEmpty();
+}
+
+/** A leaf whose text does not say all that the device has there. */
+static DataNode unreadable(SchemaNode schema, String value, String fault) {
         var node = new DataNode(schema, value);
-        node.isUnreadable = true;
+        node.fault = fault;
         return node;
     }
 
@@ -102,7 +107,7 @@ public final class DataNode {
     }
 
     boolean hasUnknownBelow() {
-        return isUnreadable
+        return isUnreadable()
                 || !unknown.isEmpty()
                 || !attributes.isEmpty()
                 || children().anyMatch(DataNode::hasUnknownBelow);
@@ -111,13 +116,13 @@ public final class DataNode {
     /** The children with a name that can be shown. A leaf-list is one value, and an entry needs its keys. */
     List<DataNode> readable(SchemaNode member) {
         Collection<DataNode> all = instances(member).values();
-        return all.stream().anyMatch(one -> one.isUnreadable)
+        return all.stream().anyMatch(DataNode::isUnreadable)
                 ? List.of()
                 : all.stream().filter(DataNode::hasReadableKeys).toList();
     }
 
     private boolean hasReadableKeys() {
-        return keys().noneMatch(key -> key.isUnreadable);
+        return keys().noneMatch(DataNode::isUnreadable);
     }
 
     /** The nodes below a root that {@link #readable} leaves out, each with the reason. An entry with such a key may be any of its list. */
@@ -128,12 +133,12 @@ public final class DataNode {
     }
 
     private void addUnreadable(Supplier<Path> path, Map<Path, String> found) {
-        if (isUnreadable || !hasReadableKeys()) {
+        if (isUnreadable() || !hasReadableKeys()) {
             found.put(
-                    isUnreadable
+                    isUnreadable()
                             ? path.get()
                             : path.get().parent().child(element().name()),
-                    "the device sends a byte or a control character in it that XML does not allow");
+                    keys().filter(DataNode::isUnreadable).findFirst().orElse(this).fault);
         } else {
             children.values()
                     .forEach(group -> group.values()

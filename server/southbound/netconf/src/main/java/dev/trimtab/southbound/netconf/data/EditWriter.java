@@ -2,6 +2,8 @@ package dev.trimtab.southbound.netconf.data;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.southbound.diff.Nodes;
+import java.util.HashSet;
 import com.google.common.collect.Iterators;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -35,7 +37,8 @@ record EditWriter(XmlData codec, EditStyle style) {
 
     private Edits compare(DataNode before, DataNode after) {
         var edits = new Edits(new StringBuilder(), new StringBuilder());
-        before.children().filter(old -> after.find(old) == null).forEach(old -> {
+Set<SchemaNode> unnamed = unnamedCases(before, after);
+before.children().filter(old -> after.find(old) == null && !unnamed.contains(old.schema())).forEach(old -> {
             if (old.schema().kind() == Kind.CONTAINER
                     && !old.schema().presence()
                     && old.schema().choices().isEmpty()) {
@@ -44,9 +47,30 @@ record EditWriter(XmlData codec, EditStyle style) {
                 edits.main().append(removal(old));
             }
         });
-        after.members().forEach(member -> compare(member, before.instances(member), after.instances(member), edits));
+        after.members().stream().filter(member -> !unnamed.contains(member)).forEach(member -> compare(member, before.instances(member), after.instances(member), edits));
         return edits;
     }
+
+/**
+     * An edit must not name two cases of a choice, and creating one deletes the others. A new case without data creates nothing, so there the
+     * old one is named instead. Source: RFC 7950, sections 7.9 and 8.3.1.
+     */
+private static Set<SchemaNode> unnamedCases(DataNode before, DataNode after) {
+Set<SchemaNode> unnamed = new HashSet<>();
+for (SchemaNode member : after.members()) {
+if (before.instances(member).isEmpty()) {
+List<SchemaNode> old = Nodes.inOtherCases(member).stream().filter(other -> !before.instances(other).isEmpty()).toList();
+if (!old.isEmpty()) {
+unnamed.addAll(after.instances(member).values().stream().anyMatch(EditWriter::hasData) ? old : List.of(member));
+}
+}
+}
+return unnamed;
+}
+
+private static boolean hasData(DataNode node) {
+return node.schema().kind() != Kind.CONTAINER || node.schema().presence() || node.children().anyMatch(EditWriter::hasData);
+}
 
     /** From the first entry that is out of place, all of an ordered list are appended. */
     private void compare(

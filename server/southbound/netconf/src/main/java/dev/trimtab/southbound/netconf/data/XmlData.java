@@ -50,7 +50,7 @@ public final class XmlData {
                     node.unknown().add(name);
                 }
             } else if (DataNode.hasValue(child) && element.everything().anyMatch(XmlElement::isDamaged)) {
-                node.add(DataNode.unreadable(child, element.text()));
+                node.add(DataNode.unreadable(child, element.text(), "the device sends a byte or a control character in it that XML does not allow"));
             } else {
                 node.add((switch (child.kind()) {
                             case ROOT, CONTAINER, LIST -> read(child, element.children());
@@ -113,6 +113,10 @@ public final class XmlData {
                 read(action.output(), members.stream().map(XmlElement::asShown).toList());
         return new String(JsonData.at(output, Path.ROOT).orElseThrow(), UTF_8);
     }
+
+XmlValues values() {
+return values;
+}
 
     String write(Stream<DataNode> nodes) {
         return nodes.map(node -> write(node, "")).collect(Collectors.joining());
