@@ -190,7 +190,7 @@ paths:
                         rule: {type: string}
                         message: {type: string}
                   warnings: {type: array, items: {type: string}}
-                  deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend does not have them.', items: {type: string}}
+                  deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend lacks them or has them with an attribute.', items: {type: string}}
                   foreign:
                     type: array
                     description: 'What is skipped: nodes that the model lacks, values of a wrong type, masks, and nodes with an attribute. It stays on the backend.'
@@ -876,7 +876,7 @@ components:
               name: {type: string}
               known: {type: boolean, description: Whether it could be compared.}
               differences: {type: integer, description: How many of the `edits` are about it.}
-              reason: {type: string, description: 'Why it could not be compared.'}
+              reason: {type: string, description: 'Why it, or a part of it, could not be compared.'}
     BackendOutcomes:
       type: object
       required: [targets, total]

@@ -2,10 +2,10 @@ package dev.trimtab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import dev.trimtab.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,20 +44,29 @@ class ImportCommandTest {
         }
     }
 
-@Test
-void importNamesTheNewTargetAndPrintsWarnings() throws IOException {
-try (var server = new ScriptedServer()) {
-server.answer("POST /api/v1/login", 200, "{\"token\": \"secret\", \"expires\": \"2026-11-21T10:00:00Z\"}")
-.answer("POST /api/v1/targets", 201, "{}")
-.answer("GET /api/v1/targets/edge/import", 200, "{\"deleted\": [\"/a\", \"/ab\"], \"foreign\": [{\"path\": \"/a\", \"rule\": \"attribute\", \"message\": \"deactivated\"}]}")
-.answer("POST /api/v1/targets/edge/import", 200, "{\"changed\": false, \"warnings\": [\"breaks a rule: /mtu\"]}");
-var place = new CommandRun.Place(folder);
-place.withInput("pass\n").run("login", "--user", "admin", "--server", server.url());
+    @Test
+    void importNamesTheNewTargetAndPrintsWarnings() throws IOException {
+        try (var server = new ScriptedServer()) {
+            server.answer("POST /api/v1/login", 200, "{\"token\": \"secret\", \"expires\": \"2026-11-21T10:00:00Z\"}")
+                    .answer("POST /api/v1/targets", 201, "{}")
+                    .answer(
+                            "GET /api/v1/targets/edge/import",
+                            200,
+                            "{\"deleted\": [\"/a\", \"/ab\"], \"foreign\": [{\"path\": \"/a\", \"rule\": \"attribute\", \"message\": \"deactivated\"}]}")
+                    .answer(
+                            "POST /api/v1/targets/edge/import",
+                            200,
+                            "{\"changed\": false, \"warnings\": [\"breaks a rule: /mtu\"]}");
+            var place = new CommandRun.Place(folder);
+            place.withInput("pass\n").run("login", "--user", "admin", "--server", server.url());
 
-CommandRun run = place.run("import", "edge", "--address", "127.0.0.1", "--model", "m/1.0.0", "--observe-only");
+            CommandRun run =
+                    place.run("import", "edge", "--address", "127.0.0.1", "--model", "m/1.0.0", "--observe-only");
 
-assertThat(run.out()).contains("target edge added", "is stored", "no longer managed: /a", "does not have it: /ab").doesNotContain("nothing to change");
-assertThat(run.err()).contains("breaks a rule: /mtu");
-}
-}
+            assertThat(run.out())
+                    .contains("target edge added", "is stored", "no longer managed: /a", "does not have it: /ab")
+                    .doesNotContain("nothing to change");
+            assertThat(run.err()).contains("breaks a rule: /mtu");
+        }
+    }
 }

@@ -1,13 +1,13 @@
 package dev.trimtab.cli.model;
 
-import dev.trimtab.cli.text.Plain;
-import dev.trimtab.client.ApiClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.OperationDto;
@@ -45,17 +45,21 @@ final class ModelWaivers {
             if (!waives(api, model, rule.get())) {
                 throw new WrongInputException("the rule '" + rule.get() + "' is not waived");
             }
-List<String> others = ModelSecrets.added(api, name.get(), "").stream().filter(other -> !other.version().equals(model.version()) && waives(api, other, rule.get())).map(ModelDto::version).toList();
-if (!others.isEmpty()) {
-enforce.terminal().warn(Plain.line("other versions keep the waiver: {}", others));
-}
+            List<String> others = ModelSecrets.added(api, name.get(), "").stream()
+                    .filter(other -> !other.version().equals(model.version()) && waives(api, other, rule.get()))
+                    .map(ModelDto::version)
+                    .toList();
+            if (!others.isEmpty()) {
+                enforce.terminal().warn(Plain.line("other versions keep the waiver: {}", others));
+            }
             return commit(new OperationDto("delete", "system", null, entry(model, rule.get()), null));
         });
     }
 
-private static boolean waives(ApiClient api, ModelDto model, String rule) {
-return ModelUpdate.setting(api, model, "waiver").anyMatch(one -> one.path("rule").asText().equals(rule));
-}
+    private static boolean waives(ApiClient api, ModelDto model, String rule) {
+        return ModelUpdate.setting(api, model, "waiver")
+                .anyMatch(one -> one.path("rule").asText().equals(rule));
+    }
 
     static void list(Declaration list) {
         var name = list.argument("MODEL", "the model's name");

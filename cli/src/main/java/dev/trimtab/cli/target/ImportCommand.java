@@ -1,10 +1,10 @@
 package dev.trimtab.cli.target;
 
-import dev.trimtab.cli.common.ChangeOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
+import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -139,9 +139,9 @@ public final class ImportCommand implements Callable<Integer> {
             }
             if (!address.isEmpty()) {
                 Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);
-if (output.forPeople() && !dryRun) {
-terminal.out().println(Plain.line("target {} added", target));
-}
+                if (output.forPeople() && !dryRun) {
+                    terminal.out().println(Plain.line("target {} added", target));
+                }
             }
             var progress = new ImportProgress(
                     api, Call.of(TargetsApi.GET_IMPORT_PROGRESS, target).filter("backend", backend), terminal.err());
@@ -176,10 +176,14 @@ terminal.out().println(Plain.line("target {} added", target));
             output.print(
                     answer,
                     () -> new Lines()
-                            .addAll(observes && !change.changed() ? List.of("its configuration is stored, and is imported again at each drift check") : ChangeText.committed(change))
+                            .addAll(
+                                    observes && !change.changed()
+                                            ? List.of(
+                                                    "its configuration is stored, and is imported again at each drift check")
+                                            : ChangeText.committed(change))
                             .addAll(left(found))
                             .toList());
-ChangeOutput.warn(terminal, answer);
+            ChangeOutput.warn(terminal, answer);
             return waits ? awaitBackends(api, progress, change.transactionOr(0L)) : ExitCode.OK;
         }
     }
@@ -282,14 +286,18 @@ ChangeOutput.warn(terminal, answer);
     private static List<String> left(ImportPreviewDto found) {
         return Stream.concat(
                         found.deletedOrEmpty().stream()
-                                .map(path -> hasAttribute(found, path) ? Plain.line("no longer managed: {}", path) : Plain.line("deleted, since the backend does not have it: {}", path)),
+                                .map(path -> hasAttribute(found, path)
+                                        ? Plain.line("no longer managed: {}", path)
+                                        : Plain.line("deleted, since the backend does not have it: {}", path)),
                         found.foreign().stream()
                                 .map(one ->
                                         Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule())))
                 .toList();
     }
 
-private static boolean hasAttribute(ImportPreviewDto found, String path) {
-return found.foreign().stream().anyMatch(one -> one.rule().equals("attribute") && ((path + "/").startsWith(one.path() + "/") || path.startsWith(one.path() + "[")));
-}
+    private static boolean hasAttribute(ImportPreviewDto found, String path) {
+        return found.foreign().stream()
+                .anyMatch(one -> one.rule().equals("attribute")
+                        && ((path + "/").startsWith(one.path() + "/") || path.startsWith(one.path() + "[")));
+    }
 }

@@ -211,7 +211,9 @@ public final class TargetCommands {
             lines.addAll(added.lines()).add("");
         }
         drift.unknownOrEmpty().forEach(path -> lines.add("not shown by the device, or not readable: {}", path));
-drift.backendsOrEmpty().stream().filter(one -> one.known() && one.reason() != null).forEach(one -> lines.add("{}", one.reason()));
+        drift.backendsOrEmpty().stream()
+                .filter(one -> one.known() && one.reason() != null)
+                .forEach(one -> lines.add("{}", one.reason()));
         if (drift.edits().isEmpty()) {
             return lines.add(
                             "compared at {}: no difference{}",

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.observe.ImportRemarks;
-import dev.trimtab.core.command.Objection;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -12,6 +10,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
@@ -42,6 +41,7 @@ import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.observe.ImportRemarks;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.state.StateReport;
@@ -401,7 +401,9 @@ public final class BackendService {
                 Map.of(target, visible.revision()),
                 "taken over from the backend",
                 joined(
-                        visible.view().snapshot().masked(joined(drift.notAdopted(edits), visible.isWhole() ? source.reason() : "")),
+                        visible.view()
+                                .snapshot()
+                                .masked(joined(drift.notAdopted(edits), visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
     }
@@ -424,14 +426,21 @@ public final class BackendService {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
         ImportPlan plan = plan(visible, backend, paths);
-var remarks = new ImportRemarks(plan, visible);
+        var remarks = new ImportRemarks(plan, visible);
         Notices notices = Notices.NONE;
         String refusal = "";
         try {
-remarks.requireMatch();
-CommitResult tried = tryOut(principal, takeover(plan, visible, backend, ""));
-notices = tried.notices().withWarnings(Stream.concat(Stream.of(remarks.emptyPaths(), remarks.dueToPaths(tried.notices())),
-tried.objections().stream().filter(one -> one instanceof Objection.Diverted || one.check() == Check.LOCK).map(one -> "it would not be made at once: " + one.message())).filter(text -> !text.isEmpty()).toList());
+            remarks.requireMatch();
+            CommitResult tried = tryOut(principal, takeover(plan, visible, backend, ""));
+            notices = tried.notices()
+                    .withWarnings(Stream.concat(
+                                    Stream.of(remarks.emptyPaths(), remarks.dueToPaths(tried.notices())),
+                                    tried.objections().stream()
+                                            .filter(one ->
+                                                    one instanceof Objection.Diverted || one.check() == Check.LOCK)
+                                            .map(one -> "it would not be made at once: " + one.message()))
+                            .filter(text -> !text.isEmpty())
+                            .toList());
             tried.requireNoDenialBut(Check.LOCK);
         } catch (FailureException e) {
             refusal = e.failure().message();
@@ -441,12 +450,14 @@ tried.objections().stream().filter(one -> one instanceof Objection.Diverted || o
                 plan.taken().foreign().stream()
                         .map(one -> masked(visible.model().root(), one))
                         .toList(),
-remarks.deleted(), notices, refusal);
-}
+                remarks.deleted(),
+                notices,
+                refusal);
+    }
 
-private CommitResult tryOut(Principal principal, Takeover change) {
-return transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
-}
+    private CommitResult tryOut(Principal principal, Takeover change) {
+        return transactions.tryOut(new Command(principal, change.operations()).withLineages(change.lineages()));
+    }
 
     private static Violation masked(SchemaNode root, Violation foreign) {
         boolean isSecret = SecretKeys.areIn(root, foreign.path())
@@ -479,10 +490,13 @@ return transactions.tryOut(new Command(principal, change.operations()).withLinea
             Function<Takeover, T> commit) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
         ImportPlan plan = plan(visible, backend, paths);
-var remarks = new ImportRemarks(plan, visible);
-remarks.requireMatch();
-String advice = plan.whole() == null ? "" : remarks.dueToPaths(tryOut(principal, takeover(plan, visible, backend, "")).notices());
-Takeover change = takeover(plan, visible, backend, joined(remarks.summary(), advice));
+        var remarks = new ImportRemarks(plan, visible);
+        remarks.requireMatch();
+        String advice = plan.whole() == null
+                ? ""
+                : remarks.dueToPaths(
+                        tryOut(principal, takeover(plan, visible, backend, "")).notices());
+        Takeover change = takeover(plan, visible, backend, joined(remarks.summary(), advice));
         if (isDryRun) {
             return commit.apply(change);
         }

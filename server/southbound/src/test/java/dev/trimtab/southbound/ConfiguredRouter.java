@@ -62,6 +62,7 @@ final class ConfiguredRouter implements AutoCloseable {
                   key name;
                   leaf name { type string; }
                   leaf mtu { type uint16; }
+                  leaf filter { type leafref { path "/net/rule/id"; } }
                   leaf text { type string; }
                   leaf enabled { type boolean; default true; }
                   choice address { container dhcp { leaf client { type string; } } leaf fixed { type string; } }

@@ -11,10 +11,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.ImportPlan;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,44 +127,63 @@ class DeviceImportTest {
         assertThat(router.device().configuration()).contains("****", "mgmt").doesNotContain("1500");
     }
 
-@Test
-void entriesAreStoredInTheOrderOfTheDevice() {
-router.importOnly("/net/rule[id=3]", "/net/rule[id=1]/action");
-String before = stored();
-assertThat(before).containsSubsequence("pass", "drop").doesNotContain("log");
+    @Test
+    void entriesAreStoredInTheOrderOfTheDevice() {
+        router.importOnly("/net/rule[id=3]", "/net/rule[id=1]/action");
+        String before = stored();
+        assertThat(before).containsSubsequence("pass", "drop").doesNotContain("log");
 
-CommitResult second = router.importOnly("/net/rule[id=2]");
+        CommitResult second = router.importOnly("/net/rule[id=2]");
 
-assertThat(stored()).containsSubsequence("pass", "log", "drop");
-assertThat(router.drift()).isEmpty();
-router.undo(second);
-assertThat(stored()).isEqualTo(before);
-assertThat(router.device().told()).isEmpty();
-}
+        assertThat(stored()).containsSubsequence("pass", "log", "drop");
+        assertThat(router.drift()).isEmpty();
+        router.undo(second);
+        assertThat(stored()).isEqualTo(before);
+        assertThat(router.device().told()).isEmpty();
+    }
 
-@Test
-void deactivatingMostOfTheConfigurationIsNoReset() {
-router.importOnly(PORT);
-router.device().reportJson(PORT, INACTIVE);
-router.drift();
-BackendService service = router.service();
+    @Test
+    void deactivatingMostOfTheConfigurationIsNoReset() {
+        router.importOnly(PORT);
+        router.device().reportJson(PORT, INACTIVE);
+        router.drift();
+        BackendService service = router.service();
 
-assertThat(service.drift(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
-assertThat(service.adoption(TestServer.ADMIN, ROUTER).remark()).contains("deactivated", "trimtab import router");
-assertThat(service.importing(TestServer.ADMIN, ROUTER, "", true, BackendService.Takeover::remark))
-.contains("deactivated", PORT).doesNotContain("not fit", "not have");
-router.importOnly(PORT);
-assertThat(stored()).doesNotContain("mgmt");
-assertThat(router.device().told()).isEmpty();
-}
+        assertThat(service.drift(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
+        assertThat(service.adoption(TestServer.ADMIN, ROUTER).remark())
+                .contains("deactivated", "trimtab import router");
+        assertThat(service.importing(TestServer.ADMIN, ROUTER, "", true, BackendService.Takeover::remark))
+                .contains("deactivated", PORT)
+                .doesNotContain("not fit", "not have");
+        router.importOnly(PORT);
+        assertThat(stored()).doesNotContain("mgmt");
+        assertThat(router.device().told()).isEmpty();
+    }
 
-@Test
-void otherPrefixesInAPathAreNoDrift() {
-router.set("/net/hidden", "'/old:net/old:host'");
+    @Test
+    void otherPrefixesInAPathAreNoDrift() {
+        router.set("/net/hidden", "'/old:net/old:host'");
 
-router.device().configure("/net/hidden", json("'/net:net/host'"));
-assertThat(router.drift()).isEmpty();
-router.device().configure("/net/hidden", json("'/n:net/n:dns'"));
-assertThat(router.drift()).containsExactly("/net/hidden");
-}
+        router.device().configure("/net/hidden", json("'/net:net/host'"));
+        assertThat(router.drift()).isEmpty();
+        router.device().configure("/net/hidden", json("'/n:net/n:dns'"));
+        assertThat(router.drift()).containsExactly("/net/hidden");
+    }
+
+    @Test
+    void violationsOfTheChosenPathsAreToldFromThoseOfTheDevice() {
+        TargetSnapshot empty = router.server.targets().require(ROUTER).snapshot();
+        var device = new DeviceConfiguration(
+                json("{'net:net':{'rule':[{'id':'1'}],'port':[{'name':'a','filter':'1'},{'name':'b','filter':'9'}]}}"),
+                List.of());
+        ImportPlan plan = ImportPlan.of(device, empty, ImportPlan.places(empty, List.of(Path.parse("/net/port"))));
+        BrokenRules broken = empty.served()
+                .validator()
+                .brokenRules(plan.taken().snapshot(empty).root(), Set.of(), _ -> true);
+
+        assertThat(broken.total()).isEqualTo(2);
+        assertThat(plan.dueToPaths(broken))
+                .map(one -> one.path().toString())
+                .containsExactly("/net/port[name=a]/filter");
+    }
 }

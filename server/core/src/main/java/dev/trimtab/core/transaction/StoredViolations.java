@@ -1,11 +1,11 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.VisibleTarget;
@@ -81,8 +81,12 @@ public final class StoredViolations {
     }
 
     private static String warning(TargetId target, BrokenRules broken, Lineage lineage) {
-boolean areAll = lineage.importedFrom() != null && !lineage.isUndo();
-        return "target " + target + (areAll ? " has violations of its model after this change: " : " gets violations of its model with this change: ") + broken.total()
+        boolean areAll = lineage.importedFrom() != null && !lineage.isUndo();
+        return "target " + target
+                + (areAll
+                        ? " has violations of its model after this change: "
+                        : " gets violations of its model with this change: ")
+                + broken.total()
                 + ", such as at " + broken.listed().getFirst().violation().path()
                 + ". They block no other change; 'trimtab violations " + target + "' lists all";
     }

@@ -316,10 +316,13 @@ class StoredViolationsTest {
                 .violations();
     }
 
-@Test
-void undoSaysThatItCountsOnlyWhatItAdds() {
-importDevice();
+    @Test
+    void undoSaysThatItCountsOnlyWhatItAdds() {
+        importDevice();
 
-assertThat(undo(server.commit(delete("/port[name=a]"))).notices().warnings()).singleElement().asString().contains("gets violations of its model with this change");
-}
+        assertThat(undo(server.commit(delete("/port[name=a]"))).notices().warnings())
+                .singleElement()
+                .asString()
+                .contains("gets violations of its model with this change");
+    }
 }

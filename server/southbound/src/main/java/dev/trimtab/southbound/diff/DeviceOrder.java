@@ -35,6 +35,4 @@ public final class DeviceOrder {
                 .map(entry -> ours.getOrDefault(entry, added.get(entry)))
                 .collect(Collectors.joining(",", "[", "]"));
     }
-
-
 }

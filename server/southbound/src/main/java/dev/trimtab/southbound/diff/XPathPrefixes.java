@@ -23,7 +23,8 @@ import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 public record XPathPrefixes(LoadedModel model) {
     private static final Set<String> TYPEDEFS = Set.of("xpath1.0", "node-instance-identifier");
     private static final String WORD = "[a-zA-Z_][\\w.-]*+";
-    private static final Pattern TOKEN = Pattern.compile("(?<quote>['\"]?)(?:(?<prefix>" + WORD + "):)?(?<local>" + WORD + "|\\*)\\k<quote>(?<call>\\s*+(?:\\(|::))?|'[^']*+'|\"[^\"]*+\"|//|\\S");
+    private static final Pattern TOKEN = Pattern.compile("(?<quote>['\"]?)(?:(?<prefix>" + WORD + "):)?(?<local>" + WORD
+            + "|\\*)\\k<quote>(?<call>\\s*+(?:\\(|::))?|'[^']*+'|\"[^\"]*+\"|//|\\S");
 
     /**
      * The name of a node, or of an identity in a literal.
@@ -75,23 +76,36 @@ public record XPathPrefixes(LoadedModel model) {
     }
 
     private List<String> withIdentity(String name) {
-        return modules(module -> module.getIdentities().stream().anyMatch(one -> one.getQName().getLocalName().equals(name)));
+        return modules(module -> module.getIdentities().stream()
+                .anyMatch(one -> one.getQName().getLocalName().equals(name)));
     }
 
     private static List<String> withChild(@Nullable SchemaNode parent, String name) {
-        return parent == null ? List.of() : parent.children().stream().filter(child -> child.name().equals(name)).map(SchemaNode::module).toList();
+        return parent == null
+                ? List.of()
+                : parent.children().stream()
+                        .filter(child -> child.name().equals(name))
+                        .map(SchemaNode::module)
+                        .toList();
     }
 
     private String module(String prefix, List<String> owners) {
         if (!model.schema().findModules(prefix).isEmpty()) {
             return prefix;
         }
-        List<String> found = owners.size() == 1 ? owners : modules(one -> one.getPrefix().equals(prefix) && (owners.isEmpty() || owners.contains(one.getName())));
+        List<String> found = owners.size() == 1
+                ? owners
+                : modules(
+                        one -> one.getPrefix().equals(prefix) && (owners.isEmpty() || owners.contains(one.getName())));
         return found.size() == 1 ? found.getFirst() : "";
     }
 
     private List<String> modules(Predicate<Module> test) {
-        return model.schema().getModules().stream().filter(test).map(Module::getName).distinct().toList();
+        return model.schema().getModules().stream()
+                .filter(test)
+                .map(Module::getName)
+                .distinct()
+                .toList();
     }
 
     /** The text with other prefixes at its {@link #names}. */
@@ -116,6 +130,8 @@ public record XPathPrefixes(LoadedModel model) {
     }
 
     private static boolean isSame(Name ours, Name theirs) {
-        return theirs.module().isEmpty() ? ours.prefix().equals(theirs.prefix()) : ours.module().isEmpty() || ours.module().equals(theirs.module());
+        return theirs.module().isEmpty()
+                ? ours.prefix().equals(theirs.prefix())
+                : ours.module().isEmpty() || ours.module().equals(theirs.module());
     }
 }

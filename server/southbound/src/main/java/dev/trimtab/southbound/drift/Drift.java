@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +19,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The differences between a backend and its configuration.
@@ -101,7 +99,8 @@ public record Drift(
                 .filter(orders::containsKey)
                 .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
                         .reversed())
-                .forEach(list -> operations.addFirst(replace(target, list, DeviceOrder.json(now, list, orders.getOrDefault(list, List.of()), added))));
+                .forEach(list -> operations.addFirst(replace(
+                        target, list, DeviceOrder.json(now, list, orders.getOrDefault(list, List.of()), added))));
         return operations;
     }
 

@@ -67,7 +67,8 @@ public final class PeriodicImport {
                     Map.of(),
                     hasLostMost,
                     List.of(),
- true, "");
+                    true,
+                    "");
         }
     }
 

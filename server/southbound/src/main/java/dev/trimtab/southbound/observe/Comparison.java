@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.XPathPrefixes;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -15,6 +14,7 @@ import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.Notation;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.diff.XPathPrefixes;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -83,7 +83,8 @@ public final class Comparison {
             kept += theirs.isPresent() ? 1 : 0;
             if (theirs.isEmpty()
                     ? !Nodes.isDefault(schema, ours.node()) || present.hasAttribute(at.path())
-                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get())) && !isSameXPath(ours, theirs.get())) {
+                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))
+                            && !isSameXPath(ours, theirs.get())) {
                 add(ours, theirs);
             }
         } else if (theirs.isEmpty() && Nodes.isEntity(at)) {
@@ -93,10 +94,14 @@ public final class Comparison {
         }
     }
 
-private boolean isSameXPath(Match ours, NormalizedNode theirs) {
-SchemaNode schema = ours.instance().schema();
-return schema.kind() == Kind.LEAF && XPathPrefixes.isXPath(schema.type()) && ours.node().body() instanceof String one && theirs.body() instanceof String other && new XPathPrefixes(given.model()).isSame(one, other);
-}
+    private boolean isSameXPath(Match ours, NormalizedNode theirs) {
+        SchemaNode schema = ours.instance().schema();
+        return schema.kind() == Kind.LEAF
+                && XPathPrefixes.isXPath(schema.type())
+                && ours.node().body() instanceof String one
+                && theirs.body() instanceof String other
+                && new XPathPrefixes(given.model()).isSame(one, other);
+    }
 
     private NormalizedNode withoutOthers(Match ours, NormalizedNode theirs) {
         return isShared.test(ours) ? LeafListValues.common(ours.instance().schema(), theirs, ours.node()) : theirs;

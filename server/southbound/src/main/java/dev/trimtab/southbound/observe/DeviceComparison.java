@@ -1,11 +1,10 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.state.StateReport;
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -22,6 +21,7 @@ import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Observation;
+import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -128,13 +128,21 @@ public final class DeviceComparison {
                 others,
                 check.unknown.isEmpty()
                         && !check.hidesPassword()
-                        && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()), check.deactivated());
-}
+                        && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()),
+                check.deactivated());
+    }
 
-private String deactivated() {
-List<Path> nodes = unknown.stream().filter(present::hasAttribute).map(node -> SecretKeys.masked(given.model().root(), node)).toList();
-return nodes.isEmpty() ? "" : "deactivated on the device, or with another attribute: " + StateReport.listed(nodes) + ". That is neither corrected nor adopted. Change it on the device, or stop managing it with 'trimtab import " + given.target() + "'";
-}
+    private String deactivated() {
+        List<Path> nodes = unknown.stream()
+                .filter(present::hasAttribute)
+                .map(node -> SecretKeys.masked(given.model().root(), node))
+                .toList();
+        return nodes.isEmpty()
+                ? ""
+                : "deactivated on the device, or with another attribute: " + StateReport.listed(nodes)
+                        + ". That is neither corrected nor adopted. Change it on the device, or stop managing it with 'trimtab import "
+                        + given.target() + "'";
+    }
 
     private boolean isMasked(Edit edit, HashedLeaves hashed) {
         return hashed.isMasked(PathResolver.logged(given.model(), edit.path()), String.valueOf(edit.before()));

@@ -1,13 +1,9 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.engine.json.DeviceAttributes;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.ArrayDeque;
-import java.util.Set;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.ModelCatalog;
+import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
@@ -23,9 +19,13 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
@@ -85,40 +85,47 @@ public record DeviceConfiguration(
         return Nodes.written(Nodes.empty(like), List.of(new Edit.Put(Path.ROOT, json, null)));
     }
 
-/** The outermost nodes of a configuration that the backend lacks. */
-public List<Match> deleted(TargetSnapshot present) {
-return gone(present).lacking();
-}
+    /** The outermost nodes of a configuration that the backend lacks. */
+    public List<Match> deleted(TargetSnapshot present) {
+        return gone(present).lacking();
+    }
 
-/** The outermost configured nodes that an import deletes: the backend lacks them, or has them with an attribute. */
-record Gone(List<Match> lacking, List<Match> attributed) {}
+    /** The outermost configured nodes that an import deletes: the backend lacks them, or has them with an attribute. */
+    record Gone(List<Match> lacking, List<Match> attributed) {}
 
-Gone gone(TargetSnapshot present) {
-return present.root() instanceof DataContainerNode root && root.isEmpty() ? new Gone(List.of(), List.of()) : gone(present, snapshot(present));
-}
+    Gone gone(TargetSnapshot present) {
+        return present.root() instanceof DataContainerNode root && root.isEmpty()
+                ? new Gone(List.of(), List.of())
+                : gone(present, snapshot(present));
+    }
 
-Gone gone(TargetSnapshot present, TargetSnapshot after) {
-Set<Path> attributed = attributed();
-Set<Path> above = attributed.stream().flatMap(node -> Stream.iterate(node, path -> !path.isRoot(), Path::parent)).collect(Collectors.toSet());
-var gone = new Gone(new ArrayList<>(), new ArrayList<>());
-var waiting = new ArrayDeque<>(ImportPlan.onlyIn(present, after));
-while (!waiting.isEmpty()) {
-Match node = waiting.remove();
-if (Nodes.isWithin(node.instance().path(), attributed)) {
-gone.attributed().add(node);
-} else if (above.contains(node.instance().path())) {
-waiting.addAll(Nodes.below(present, node.instance()));
-} else {
-gone.lacking().add(node);
-}
-}
-return gone;
-}
+    Gone gone(TargetSnapshot present, TargetSnapshot after) {
+        Set<Path> attributed = attributed();
+        Set<Path> above = attributed.stream()
+                .flatMap(node -> Stream.iterate(node, path -> !path.isRoot(), Path::parent))
+                .collect(Collectors.toSet());
+        var gone = new Gone(new ArrayList<>(), new ArrayList<>());
+        var waiting = new ArrayDeque<>(ImportPlan.onlyIn(present, after));
+        while (!waiting.isEmpty()) {
+            Match node = waiting.remove();
+            if (Nodes.isWithin(node.instance().path(), attributed)) {
+                gone.attributed().add(node);
+            } else if (above.contains(node.instance().path())) {
+                waiting.addAll(Nodes.below(present, node.instance()));
+            } else {
+                gone.lacking().add(node);
+            }
+        }
+        return gone;
+    }
 
-/** The nodes that are skipped because of an attribute, such as Junos' {@code inactive}. */
-Set<Path> attributed() {
-return foreign.stream().filter(one -> one.rule().equals(DeviceAttributes.RULE)).map(Violation::path).collect(Collectors.toSet());
-}
+    /** The nodes that are skipped because of an attribute, such as Junos' {@code inactive}. */
+    Set<Path> attributed() {
+        return foreign.stream()
+                .filter(one -> one.rule().equals(DeviceAttributes.RULE))
+                .map(Violation::path)
+                .collect(Collectors.toSet());
+    }
 
     /** The same for a target in which services have values. */
     public DeviceConfiguration beside(Claims claims, TargetSnapshot present) {

@@ -1,19 +1,11 @@
 package dev.trimtab.southbound.observe;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.diff.DeviceOrder;
-import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.engine.validation.BrokenRules;
-import dev.trimtab.model.Violation;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.Set;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -22,14 +14,22 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
@@ -41,7 +41,13 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * @param empty the chosen paths at which the backend has nothing to import
  * @param whole all that the backend has; null unless paths were chosen
  */
-public record ImportPlan(DeviceConfiguration taken, List<Operation> operations, List<Match> deleted, List<Match> released, List<Path> empty, @Nullable TargetSnapshot whole) {
+public record ImportPlan(
+        DeviceConfiguration taken,
+        List<Operation> operations,
+        List<Match> deleted,
+        List<Match> released,
+        List<Path> empty,
+        @Nullable TargetSnapshot whole) {
     private static final int PATHS_MAX = 100;
 
     /** Finds the outermost of the paths that a user has chosen. None stands for everything. */
@@ -74,9 +80,7 @@ public record ImportPlan(DeviceConfiguration taken, List<Operation> operations, 
 
     /** Plans the import of some {@link #places}. It is refused if it would delete most of the configuration. */
     public static ImportPlan of(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
-        ImportPlan plan = places.isEmpty()
-                ? complete(found, present)
-                : partial(found, present, places);
+        ImportPlan plan = places.isEmpty() ? complete(found, present) : partial(found, present, places);
         if (isMost(plan.deleted, present)) {
             throw refusal(
                     "the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift "
@@ -85,12 +89,18 @@ public record ImportPlan(DeviceConfiguration taken, List<Operation> operations, 
         return plan;
     }
 
-private static ImportPlan complete(DeviceConfiguration found, TargetSnapshot present) {
-DeviceConfiguration.Gone gone = found.gone(present);
-return new ImportPlan(found, List.of(replace(present, Path.ROOT, found.json())), gone.lacking(), gone.attributed(), List.of(), null);
-}
+    private static ImportPlan complete(DeviceConfiguration found, TargetSnapshot present) {
+        DeviceConfiguration.Gone gone = found.gone(present);
+        return new ImportPlan(
+                found,
+                List.of(replace(present, Path.ROOT, found.json())),
+                gone.lacking(),
+                gone.attributed(),
+                List.of(),
+                null);
+    }
 
-private static ImportPlan partial(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
+    private static ImportPlan partial(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
         if (found.basis() != null) {
             throw refusal(
                     "an adapter imports all of its objects, since they depend on each other; leave out the paths");
@@ -117,15 +127,16 @@ private static ImportPlan partial(DeviceConfiguration found, TargetSnapshot pres
             throw refusal(
                     "the device is exclusive, so a correction would delete what it has outside these paths. Import all of it, or unset connection/exclusive");
         }
-TargetSnapshot chosen = Nodes.written(Nodes.empty(present), edits);
+        TargetSnapshot chosen = Nodes.written(Nodes.empty(present), edits);
         var taken = new DeviceConfiguration(
                 JsonWriter.text(
                         present.model().root(),
-                        Nodes.written(chosen, reordering(chosen, device, places)).root()),
+                        Nodes.written(chosen, reordering(chosen, device, places))
+                                .root()),
                 found.foreign().stream()
                         .filter(one -> places.stream().anyMatch(at -> Nodes.overlap(one.path(), at.path())))
                         .toList());
-edits.addAll(reordering(after, device, places));
+        edits.addAll(reordering(after, device, places));
         List<Operation> operations = edits.stream()
                 .distinct()
                 .map(edit -> edit instanceof Edit.Put put
@@ -133,41 +144,57 @@ edits.addAll(reordering(after, device, places));
                         : new Operation.Delete(present.target(), edit.path()))
                 .toList();
         DeviceConfiguration.Gone gone = found.gone(present, after);
-return new ImportPlan(taken, operations, gone.lacking(), gone.attributed(), empty, device);
-}
+        return new ImportPlan(taken, operations, gone.lacking(), gone.attributed(), empty, device);
+    }
 
-/** New entries are appended. These edits give the ordered lists on the way to the places the device's order, outer lists first. */
-private static List<Edit> reordering(TargetSnapshot ours, TargetSnapshot device, List<Instance> places) {
-List<Path> lists = places.stream()
-.flatMap(at -> Stream.iterate(at.path(), path -> !path.isRoot(), Path::parent))
-.map(path -> PathResolver.logged(ours.model(), path))
-.filter(at -> at.isEntry() && at.schema().orderedByUser())
-.map(at -> Nodes.list(at.path())).distinct().sorted(Comparator.comparingInt(list -> list.elements().size())).toList();
-List<Edit> edits = new ArrayList<>();
-for (Path list : lists) {
-List<Path> order = commonEntries(device, ours, list);
-if (!order.equals(commonEntries(ours, device, list))) {
-edits.add(new Edit.Put(list, DeviceOrder.json(ours, list, order, Map.of()), null));
-}
-}
-return edits;
-}
+    /** New entries are appended. These edits give the ordered lists on the way to the places the device's order, outer lists first. */
+    private static List<Edit> reordering(TargetSnapshot ours, TargetSnapshot device, List<Instance> places) {
+        List<Path> lists = places.stream()
+                .flatMap(at -> Stream.iterate(at.path(), path -> !path.isRoot(), Path::parent))
+                .map(path -> PathResolver.logged(ours.model(), path))
+                .filter(at -> at.isEntry() && at.schema().orderedByUser())
+                .map(at -> Nodes.list(at.path()))
+                .distinct()
+                .sorted(Comparator.comparingInt(list -> list.elements().size()))
+                .toList();
+        List<Edit> edits = new ArrayList<>();
+        for (Path list : lists) {
+            List<Path> order = commonEntries(device, ours, list);
+            if (!order.equals(commonEntries(ours, device, list))) {
+                edits.add(new Edit.Put(list, DeviceOrder.json(ours, list, order, Map.of()), null));
+            }
+        }
+        return edits;
+    }
 
-private static List<Path> commonEntries(TargetSnapshot one, TargetSnapshot other, Path list) {
-return Nodes.at(one, list).stream().map(Match::instance).filter(entry -> other.read(entry.id()).isPresent()).map(Instance::path).toList();
-}
+    private static List<Path> commonEntries(TargetSnapshot one, TargetSnapshot other, Path list) {
+        return Nodes.at(one, list).stream()
+                .map(Match::instance)
+                .filter(entry -> other.read(entry.id()).isPresent())
+                .map(Instance::path)
+                .toList();
+    }
 
-/** Those of the violations after the import that the backend does not have. */
-public List<Violation> dueToPaths(BrokenRules after) {
-if (whole == null || after.listed().isEmpty()) {
-return List.of();
-}
-Set<Path> places = after.violations().stream().map(Violation::path).collect(Collectors.toSet());
-List<BrokenRules.Entry> real = whole.served().validator().brokenRules(whole.root(), Set.of(), places::contains).listed();
-return after.listed().stream()
-.filter(one -> real.stream().noneMatch(other -> other.rule().equals(one.rule()) && other.violation().path().equals(one.violation().path())))
-.map(BrokenRules.Entry::violation).filter(one -> !SecretKeys.areIn(whole.model().root(), one.path())).toList();
-}
+    /** Those of the violations after the import that the backend does not have. */
+    public List<Violation> dueToPaths(BrokenRules after) {
+        if (whole == null || after.listed().isEmpty()) {
+            return List.of();
+        }
+        Set<Path> places = after.violations().stream().map(Violation::path).collect(Collectors.toSet());
+        List<BrokenRules.Entry> real = whole.served()
+                .validator()
+                .brokenRules(whole.root(), Set.of(), places::contains)
+                .listed();
+        return after.listed().stream()
+                .filter(one -> real.stream()
+                        .noneMatch(other -> other.rule().equals(one.rule())
+                                && other.violation()
+                                        .path()
+                                        .equals(one.violation().path())))
+                .map(BrokenRules.Entry::violation)
+                .filter(one -> !SecretKeys.areIn(whole.model().root(), one.path()))
+                .toList();
+    }
 
     /** OpenConfig's entries above a node cannot be without the leaves that their keys refer to. */
     private static Stream<Match> repeatedKeys(TargetSnapshot device, Path node) {

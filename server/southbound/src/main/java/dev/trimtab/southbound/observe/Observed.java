@@ -45,7 +45,8 @@ public sealed interface Observed {
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
             List<Edit.Delete> others,
-            boolean isConclusive, String remark)
+            boolean isConclusive,
+            String remark)
             implements Observed {
         public Stream<Edit> differences() {
             return Stream.concat(edits.stream(), unfit.stream());

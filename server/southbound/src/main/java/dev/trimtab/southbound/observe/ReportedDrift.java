@@ -54,7 +54,8 @@ public final class ReportedDrift {
                 Map.of(),
                 hasLostMost,
                 List.of(),
- true, "");
+                true,
+                "");
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -3,10 +3,6 @@ package dev.trimtab.api.rest.target;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
-import dev.trimtab.engine.validation.BrokenRules;
-import dev.trimtab.model.Violation;
-import java.util.HashMap;
-import java.util.Map;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Query;
@@ -18,9 +14,13 @@ import dev.trimtab.contract.targets.ImportProgressDto;
 import dev.trimtab.contract.targets.ImportViolationDto;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.BackendService;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -62,15 +62,19 @@ public record ImportResource(BackendService backends, Changes changes) {
         changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
     }
 
-/** One warning for each rule, with its first violation. */
-static List<String> byRule(BrokenRules broken) {
-Map<String, Violation> examples = new HashMap<>();
-broken.listed().forEach(one -> examples.putIfAbsent(one.rule(), one.violation()));
-return broken.counts().entrySet().stream().map(rule -> {
-Violation first = examples.get(rule.getKey());
-return "breaks a rule" + (rule.getValue() == 1 ? "" : " " + rule.getValue() + " times") + (first == null ? "" : ": " + first.path() + ": " + first.message()) + " (" + rule.getKey() + ")";
-}).toList();
-}
+    /** One warning for each rule, with its first violation. */
+    static List<String> byRule(BrokenRules broken) {
+        Map<String, Violation> examples = new HashMap<>();
+        broken.listed().forEach(one -> examples.putIfAbsent(one.rule(), one.violation()));
+        return broken.counts().entrySet().stream()
+                .map(rule -> {
+                    Violation first = examples.get(rule.getKey());
+                    return "breaks a rule" + (rule.getValue() == 1 ? "" : " " + rule.getValue() + " times")
+                            + (first == null ? "" : ": " + first.path() + ": " + first.message()) + " (" + rule.getKey()
+                            + ")";
+                })
+                .toList();
+    }
 
     /** An empty parameter is refused, since it would import everything. */
     static List<Path> paths(Call<?> call) {

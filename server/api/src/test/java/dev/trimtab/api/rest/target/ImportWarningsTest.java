@@ -10,11 +10,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ImportWarningsTest {
-@Test
-void eachRuleHasOneWarningEvenIfNoneOfItsViolationsIsListed() {
-var entry = new BrokenRules.Entry("leafref:/vlan", new Violation(Path.parse("/vlan"), "leafref", null, "missing", null));
+    @Test
+    void eachRuleHasOneWarningEvenIfNoneOfItsViolationsIsListed() {
+        var entry = new BrokenRules.Entry(
+                "leafref:/vlan", new Violation(Path.parse("/vlan"), "leafref", null, "missing", null));
 
-assertThat(ImportResource.byRule(new BrokenRules(List.of(entry, entry), Map.of("leafref:/vlan", 1200, "must:/mtu", 1))))
-.containsExactly("breaks a rule 1200 times: /vlan: missing (leafref:/vlan)", "breaks a rule (must:/mtu)");
-}
+        assertThat(ImportResource.byRule(
+                        new BrokenRules(List.of(entry, entry), Map.of("leafref:/vlan", 1200, "must:/mtu", 1))))
+                .containsExactly(
+                        "breaks a rule 1200 times: /vlan: missing (leafref:/vlan)", "breaks a rule (must:/mtu)");
+    }
 }

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaAction;
@@ -27,6 +25,8 @@ import dev.trimtab.southbound.observe.PresentTree;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EditsTest {
     private static final LoadedModel MODEL = LoadedModel.load(
@@ -225,47 +225,67 @@ class EditsTest {
         assertThat(CODEC.output(reset, data("<count xmlns='urn:m'>3</count>"))).isEqualTo("{\"m:count\":3}");
     }
 
-@ParameterizedTest
-@CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
             own;  /own:port/own:speed;     own; /own:port/own:speed
             x;    /x:port[x:id='x:red'];   x;   /x:port[x:id='x:red']
             inet; /inet:name;              inet; /inet:name
             x;    //x:id[. = 'x:text'];    m;   //m:id[. = 'x:text']
             x;    count(/child::x:*) = $n; m;   count(/child::m:*) = $n
             """)
-void xpathIsWrittenBackWithItsNamespaces(String prefix, String text, String storedPrefix, String stored) throws IOException {
-String xml = "<select xmlns=\"urn:m\" xmlns:%s=\"urn:m\">%s</select>";
-String present = xml.formatted(prefix, text);
-String json = new String(JsonData.at(CODEC.read(data(present)), Path.parse("/select")).orElseThrow(), UTF_8);
+    void xpathIsWrittenBackWithItsNamespaces(String prefix, String text, String storedPrefix, String stored)
+            throws IOException {
+        String xml = "<select xmlns=\"urn:m\" xmlns:%s=\"urn:m\">%s</select>";
+        String present = xml.formatted(prefix, text);
+        String json = new String(
+                JsonData.at(CODEC.read(data(present)), Path.parse("/select")).orElseThrow(), UTF_8);
 
-assertThat(edits(update("/select", json), "")).containsExactly(xml.formatted(storedPrefix, stored));
-assertThat(edits(update("/select", '"' + text + '"'), present)).as("as earlier releases stored it").isEmpty();
-assertThat(edits(update("/select", "\"/m:hop\""), present)).hasSize(1);
-}
+        assertThat(edits(update("/select", json), "")).containsExactly(xml.formatted(storedPrefix, stored));
+        assertThat(edits(update("/select", '"' + text + '"'), present))
+                .as("as earlier releases stored it")
+                .isEmpty();
+        assertThat(edits(update("/select", "\"/m:hop\""), present)).hasSize(1);
+    }
 
-@Test
-void xpathInTheFormOfJsonGetsAllItsPrefixes() throws IOException {
-assertThat(edits(update("/select", "\"/m:rule[id='a/b']/id\""), ""))
-.containsExactly("<select xmlns=\"urn:m\" xmlns:m=\"urn:m\">/m:rule[m:id='a/b']/m:id</select>");
-}
+    @Test
+    void xpathInTheFormOfJsonGetsAllItsPrefixes() throws IOException {
+        assertThat(edits(update("/select", "\"/m:rule[id='a/b']/id\""), ""))
+                .containsExactly("<select xmlns=\"urn:m\" xmlns:m=\"urn:m\">/m:rule[m:id='a/b']/m:id</select>");
+    }
 
-@Test
-void xpathIntoAnUnknownModuleIsUnreadable() throws IOException {
-assertThat(CODEC.read(data("<select xmlns:own='urn:other'>/own:name</select>")).unreadable().get(Path.parse("/select"))).contains("urn:other");
-}
+    @Test
+    void xpathIntoAnUnknownModuleIsUnreadable() throws IOException {
+        assertThat(CODEC.read(data("<select xmlns:own='urn:other'>/own:name</select>"))
+                        .unreadable()
+                        .get(Path.parse("/select")))
+                .contains("urn:other");
+    }
 
-@ParameterizedTest
-@CsvSource({"/offset", "/offset/hours"})
-void onlyTheNewCaseIsSent(String deleted) throws IOException {
-var change = new BackendChange(1, List.of(Path.parse(deleted)), List.of(), update("/city", "\"Rome\"").updates());
+    @ParameterizedTest
+    @CsvSource({"/offset", "/offset/hours"})
+    void onlyTheNewCaseIsSent(String deleted) throws IOException {
+        var change = new BackendChange(
+                1,
+                List.of(Path.parse(deleted)),
+                List.of(),
+                update("/city", "\"Rome\"").updates());
 
-assertThat(edits(change, "<offset><hours>1</hours></offset>")).containsExactly("<city xmlns=\"urn:m\">Rome</city>");
-}
+        assertThat(edits(change, "<offset><hours>1</hours></offset>"))
+                .containsExactly("<city xmlns=\"urn:m\">Rome</city>");
+    }
 
-@Test
-void emptyContainerDisplacesNoCase() throws IOException {
-var change = new BackendChange(1, List.of(Path.parse("/city")), List.of(), update("/offset", "{}").updates());
+    @Test
+    void emptyContainerDisplacesNoCase() throws IOException {
+        var change = new BackendChange(
+                1,
+                List.of(Path.parse("/city")),
+                List.of(),
+                update("/offset", "{}").updates());
 
-assertThat(edits(change, "<city>Rome</city>")).singleElement().asString().contains("remove").doesNotContain("offset");
-}
+        assertThat(edits(change, "<city>Rome</city>"))
+                .singleElement()
+                .asString()
+                .contains("remove")
+                .doesNotContain("offset");
+    }
 }

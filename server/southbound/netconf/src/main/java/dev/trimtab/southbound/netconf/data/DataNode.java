@@ -30,7 +30,7 @@ public final class DataNode {
     private final Map<SchemaNode, Map<List<String>, DataNode>> children;
     private final Set<String> unknown;
     /** Why its value cannot be read; empty if it can. */
-private String fault = "";
+    private String fault = "";
     /** Those that may change its meaning. */
     private Map<String, String> attributes = Map.of();
 
@@ -42,12 +42,12 @@ private String fault = "";
         this.unknown = hasValue(schema) ? Set.of() : new LinkedHashSet<>();
     }
 
-private boolean isUnreadable() {
-return !fault.isEmpty();
-}
+    private boolean isUnreadable() {
+        return !fault.isEmpty();
+    }
 
-/** A leaf whose text does not say all that the device has there. */
-static DataNode unreadable(SchemaNode schema, String value, String fault) {
+    /** A leaf whose text does not say all that the device has there. */
+    static DataNode unreadable(SchemaNode schema, String value, String fault) {
         var node = new DataNode(schema, value);
         node.fault = fault;
         return node;

@@ -113,7 +113,7 @@ public final class EditPlan {
             }
         }
         updates.forEach(write -> after.merge(write.tree()));
-codec.values().keepSpelling(before, after);
+        codec.values().keepSpelling(before, after);
         var writer = new EditWriter(codec, style);
         List<String> unseen = new ArrayList<>();
         Map<Path, DataNode> inUnseen =

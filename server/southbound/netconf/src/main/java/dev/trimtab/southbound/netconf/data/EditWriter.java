@@ -2,15 +2,15 @@ package dev.trimtab.southbound.netconf.data;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.southbound.diff.Nodes;
-import java.util.HashSet;
 import com.google.common.collect.Iterators;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import dev.trimtab.southbound.plan.Unmoved;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -37,40 +37,51 @@ record EditWriter(XmlData codec, EditStyle style) {
 
     private Edits compare(DataNode before, DataNode after) {
         var edits = new Edits(new StringBuilder(), new StringBuilder());
-Set<SchemaNode> unnamed = unnamedCases(before, after);
-before.children().filter(old -> after.find(old) == null && !unnamed.contains(old.schema())).forEach(old -> {
-            if (old.schema().kind() == Kind.CONTAINER
-                    && !old.schema().presence()
-                    && old.schema().choices().isEmpty()) {
-                change(old, new DataNode(old.schema(), ""), edits);
-            } else {
-                edits.main().append(removal(old));
-            }
-        });
-        after.members().stream().filter(member -> !unnamed.contains(member)).forEach(member -> compare(member, before.instances(member), after.instances(member), edits));
+        Set<SchemaNode> unnamed = unnamedCases(before, after);
+        before.children()
+                .filter(old -> after.find(old) == null && !unnamed.contains(old.schema()))
+                .forEach(old -> {
+                    if (old.schema().kind() == Kind.CONTAINER
+                            && !old.schema().presence()
+                            && old.schema().choices().isEmpty()) {
+                        change(old, new DataNode(old.schema(), ""), edits);
+                    } else {
+                        edits.main().append(removal(old));
+                    }
+                });
+        after.members().stream()
+                .filter(member -> !unnamed.contains(member))
+                .forEach(member -> compare(member, before.instances(member), after.instances(member), edits));
         return edits;
     }
 
-/**
+    /**
      * An edit must not name two cases of a choice, and creating one deletes the others. A new case without data creates nothing, so there the
      * old one is named instead. Source: RFC 7950, sections 7.9 and 8.3.1.
      */
-private static Set<SchemaNode> unnamedCases(DataNode before, DataNode after) {
-Set<SchemaNode> unnamed = new HashSet<>();
-for (SchemaNode member : after.members()) {
-if (before.instances(member).isEmpty()) {
-List<SchemaNode> old = Nodes.inOtherCases(member).stream().filter(other -> !before.instances(other).isEmpty()).toList();
-if (!old.isEmpty()) {
-unnamed.addAll(after.instances(member).values().stream().anyMatch(EditWriter::hasData) ? old : List.of(member));
-}
-}
-}
-return unnamed;
-}
+    private static Set<SchemaNode> unnamedCases(DataNode before, DataNode after) {
+        Set<SchemaNode> unnamed = new HashSet<>();
+        for (SchemaNode member : after.members()) {
+            if (before.instances(member).isEmpty()) {
+                List<SchemaNode> old = Nodes.inOtherCases(member).stream()
+                        .filter(other -> !before.instances(other).isEmpty())
+                        .toList();
+                if (!old.isEmpty()) {
+                    unnamed.addAll(
+                            after.instances(member).values().stream().anyMatch(EditWriter::hasData)
+                                    ? old
+                                    : List.of(member));
+                }
+            }
+        }
+        return unnamed;
+    }
 
-private static boolean hasData(DataNode node) {
-return node.schema().kind() != Kind.CONTAINER || node.schema().presence() || node.children().anyMatch(EditWriter::hasData);
-}
+    private static boolean hasData(DataNode node) {
+        return node.schema().kind() != Kind.CONTAINER
+                || node.schema().presence()
+                || node.children().anyMatch(EditWriter::hasData);
+    }
 
     /** From the first entry that is out of place, all of an ordered list are appended. */
     private void compare(

@@ -50,7 +50,10 @@ public final class XmlData {
                     node.unknown().add(name);
                 }
             } else if (DataNode.hasValue(child) && element.everything().anyMatch(XmlElement::isDamaged)) {
-                node.add(DataNode.unreadable(child, element.text(), "the device sends a byte or a control character in it that XML does not allow"));
+                node.add(DataNode.unreadable(
+                        child,
+                        element.text(),
+                        "the device sends a byte or a control character in it that XML does not allow"));
             } else {
                 node.add((switch (child.kind()) {
                             case ROOT, CONTAINER, LIST -> read(child, element.children());
@@ -114,9 +117,9 @@ public final class XmlData {
         return new String(JsonData.at(output, Path.ROOT).orElseThrow(), UTF_8);
     }
 
-XmlValues values() {
-return values;
-}
+    XmlValues values() {
+        return values;
+    }
 
     String write(Stream<DataNode> nodes) {
         return nodes.map(node -> write(node, "")).collect(Collectors.joining());

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.netconf.data;
 
-import dev.trimtab.southbound.diff.XPathPrefixes;
-import java.util.List;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.southbound.diff.XPathPrefixes;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -23,14 +23,14 @@ final class XmlValues {
             Pattern.compile("'[^']*'|\"[^\"]*\"|([/\\[])\\s*(?:([\\w.-]+):)?([a-zA-Z_][\\w.-]*)");
 
     private final SchemaNode root;
-private final XPathPrefixes xpaths;
+    private final XPathPrefixes xpaths;
     private final Map<String, String> byNamespace = new HashMap<>();
     private final Map<String, String> byOwnPrefix = new HashMap<>();
     private final Map<String, String> namespaces = new HashMap<>();
 
     XmlValues(LoadedModel model) {
         this.root = model.root();
-this.xpaths = new XPathPrefixes(model);
+        this.xpaths = new XPathPrefixes(model);
         model.schema().getModules().forEach(module -> {
             byNamespace.put(module.getNamespace().toString(), module.getName());
             byOwnPrefix.merge(module.getPrefix(), module.getName(), (_, _) -> module.getPrefix());
@@ -54,8 +54,8 @@ this.xpaths = new XPathPrefixes(model);
         LeafType resolved = type.resolved();
         return resolved.base() == LeafType.Base.IDENTITYREF
                 || resolved.base() == LeafType.Base.INSTANCE_IDENTIFIER
-|| XPathPrefixes.isXPath(resolved)
-|| resolved.members().stream().anyMatch(XmlValues::mayHavePrefixes);
+                || XPathPrefixes.isXPath(resolved)
+                || resolved.members().stream().anyMatch(XmlValues::mayHavePrefixes);
     }
 
     DataNode read(SchemaNode leaf, String text, XmlElement.Scope scope) {
@@ -76,11 +76,11 @@ this.xpaths = new XPathPrefixes(model);
             if (named.parsed()
                     .filter(value -> value instanceof QName || value instanceof YangInstanceIdentifier)
                     .isPresent()) {
-return named;
-}
-if (XPathPrefixes.isXPath(leaf.type())) {
-return readXPath(leaf, leaf.type().takes(text) ? text : bare, scope);
-}
+                return named;
+            }
+            if (XPathPrefixes.isXPath(leaf.type())) {
+                return readXPath(leaf, leaf.type().takes(text) ? text : bare, scope);
+            }
         }
         if (leaf.type().resolved().base() == LeafType.Base.BINARY) {
             return new DataNode(leaf, text.replaceAll("\\s", ""));
@@ -88,46 +88,64 @@ return readXPath(leaf, leaf.type().takes(text) ? text : bare, scope);
         return new DataNode(leaf, bare.equals(text) || leaf.type().takes(text) ? text : bare);
     }
 
-/** The device's prefixes stay if they mean the same without their declarations. Otherwise they become the modules' names. */
-private DataNode readXPath(SchemaNode leaf, String text, XmlElement.Scope scope) {
-List<XPathPrefixes.Name> names = xpaths.names(text);
-Map<String, String> modules = new HashMap<>();
-names.stream().map(XPathPrefixes.Name::prefix).filter(prefix -> !prefix.isEmpty()).forEach(prefix -> scope.namespace(prefix).ifPresent(namespace -> modules.put(prefix, module(namespace))));
-for (String module : modules.values()) {
-if (!namespaces.containsKey(module)) {
-return DataNode.unreadable(leaf, text, "it refers to the namespace " + module + ", whose module the model lacks");
-}
-}
-boolean isClear = names.stream().allMatch(name -> modules.getOrDefault(name.prefix(), name.module()).equals(name.module()));
-return new DataNode(leaf, isClear ? text : XPathPrefixes.spelled(text, names, name -> modules.getOrDefault(name.prefix(), name.prefix())));
-}
+    /** The device's prefixes stay if they mean the same without their declarations. Otherwise they become the modules' names. */
+    private DataNode readXPath(SchemaNode leaf, String text, XmlElement.Scope scope) {
+        List<XPathPrefixes.Name> names = xpaths.names(text);
+        Map<String, String> modules = new HashMap<>();
+        names.stream()
+                .map(XPathPrefixes.Name::prefix)
+                .filter(prefix -> !prefix.isEmpty())
+                .forEach(prefix ->
+                        scope.namespace(prefix).ifPresent(namespace -> modules.put(prefix, module(namespace))));
+        for (String module : modules.values()) {
+            if (!namespaces.containsKey(module)) {
+                return DataNode.unreadable(
+                        leaf, text, "it refers to the namespace " + module + ", whose module the model lacks");
+            }
+        }
+        boolean isClear = names.stream()
+                .allMatch(name ->
+                        modules.getOrDefault(name.prefix(), name.module()).equals(name.module()));
+        return new DataNode(
+                leaf,
+                isClear
+                        ? text
+                        : XPathPrefixes.spelled(
+                                text, names, name -> modules.getOrDefault(name.prefix(), name.prefix())));
+    }
 
-/** A key or a value of a leaf-list is known by its text, so it gets no further prefixes. */
-private String writeXPath(DataNode leaf, Map<String, String> declared) {
-boolean isId = leaf.schema().isKey() || leaf.schema().kind() == Kind.LEAF_LIST;
-return XPathPrefixes.spelled(leaf.value(), xpaths.names(leaf.value()), name -> {
-String namespace = namespaces.get(name.module());
-if (namespace == null || (isId && name.prefix().isEmpty())) {
-return name.prefix();
-}
-boolean isFree = !name.prefix().isEmpty() && !name.prefix().matches("nc|yang|xml|xmlns") && declared.getOrDefault(name.prefix(), namespace).equals(namespace);
-String prefix = isFree ? name.prefix() : name.module();
-declared.put(prefix, namespace);
-return prefix;
-});
-}
+    /** A key or a value of a leaf-list is known by its text, so it gets no further prefixes. */
+    private String writeXPath(DataNode leaf, Map<String, String> declared) {
+        boolean isId = leaf.schema().isKey() || leaf.schema().kind() == Kind.LEAF_LIST;
+        return XPathPrefixes.spelled(leaf.value(), xpaths.names(leaf.value()), name -> {
+            String namespace = namespaces.get(name.module());
+            if (namespace == null || (isId && name.prefix().isEmpty())) {
+                return name.prefix();
+            }
+            boolean isFree = !name.prefix().isEmpty()
+                    && !name.prefix().matches("nc|yang|xml|xmlns")
+                    && declared.getOrDefault(name.prefix(), namespace).equals(namespace);
+            String prefix = isFree ? name.prefix() : name.module();
+            declared.put(prefix, namespace);
+            return prefix;
+        });
+    }
 
-/** Gives our XPath leaves the device's spelling where they mean the same. */
-void keepSpelling(DataNode device, DataNode ours) {
-for (DataNode node : ours.children().toList()) {
-DataNode shown = device.find(node);
-if (shown != null && !DataNode.hasValue(node.schema())) {
-keepSpelling(shown, node);
-} else if (shown != null && node.schema().kind() == Kind.LEAF && XPathPrefixes.isXPath(node.schema().type()) && !shown.hasUnknownBelow() && xpaths.isSame(node.value(), shown.value())) {
-ours.put(shown);
-}
-}
-}
+    /** Gives our XPath leaves the device's spelling where they mean the same. */
+    void keepSpelling(DataNode device, DataNode ours) {
+        for (DataNode node : ours.children().toList()) {
+            DataNode shown = device.find(node);
+            if (shown != null && !DataNode.hasValue(node.schema())) {
+                keepSpelling(shown, node);
+            } else if (shown != null
+                    && node.schema().kind() == Kind.LEAF
+                    && XPathPrefixes.isXPath(node.schema().type())
+                    && !shown.hasUnknownBelow()
+                    && xpaths.isSame(node.value(), shown.value())) {
+                ours.put(shown);
+            }
+        }
+    }
 
     /** The text of a leaf. The namespaces of its prefixes are added to {@code declared}. */
     String write(DataNode leaf, Map<String, String> declared) {
