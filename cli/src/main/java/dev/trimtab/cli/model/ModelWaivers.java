@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.OperationDto;
@@ -40,12 +42,23 @@ final class ModelWaivers {
         var rule = enforce.argument("RULE", "the rule's name, from 'trimtab models waivers'");
         enforce.changes(api -> {
             ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
-            if (ModelUpdate.setting(api, model, "waiver")
-                    .noneMatch(one -> one.path("rule").asText().equals(rule.get()))) {
+            if (!waives(api, model, rule.get())) {
                 throw new WrongInputException("the rule '" + rule.get() + "' is not waived");
+            }
+            List<String> others = ModelSecrets.added(api, name.get(), "").stream()
+                    .filter(other -> !other.version().equals(model.version()) && waives(api, other, rule.get()))
+                    .map(ModelDto::version)
+                    .toList();
+            if (!others.isEmpty()) {
+                enforce.terminal().warn(Plain.line("other versions keep the waiver: {}", others));
             }
             return commit(new OperationDto("delete", "system", null, entry(model, rule.get()), null));
         });
+    }
+
+    private static boolean waives(ApiClient api, ModelDto model, String rule) {
+        return ModelUpdate.setting(api, model, "waiver")
+                .anyMatch(one -> one.path("rule").asText().equals(rule));
     }
 
     static void list(Declaration list) {

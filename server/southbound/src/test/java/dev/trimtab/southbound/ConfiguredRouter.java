@@ -52,7 +52,9 @@ final class ConfiguredRouter implements AutoCloseable {
               namespace "urn:net";
               prefix n;
               extension openconfig-hashed-value;
+              typedef node-instance-identifier { type string; }
               container net {
+                leaf hidden { type node-instance-identifier; }
                 leaf host { type string; }
                 leaf password { type string; n:openconfig-hashed-value; }
                 leaf-list dns { type string; }
@@ -60,6 +62,7 @@ final class ConfiguredRouter implements AutoCloseable {
                   key name;
                   leaf name { type string; }
                   leaf mtu { type uint16; }
+                  leaf filter { type leafref { path "/net/rule/id"; } }
                   leaf text { type string; }
                   leaf enabled { type boolean; default true; }
                   choice address { container dhcp { leaf client { type string; } } leaf fixed { type string; } }

@@ -10,6 +10,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.nio.charset.StandardCharsets;
@@ -18,12 +19,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The differences between a backend and its configuration.
@@ -100,7 +99,8 @@ public record Drift(
                 .filter(orders::containsKey)
                 .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
                         .reversed())
-                .forEach(list -> operations.addFirst(replace(target, list, inDeviceOrder(now, list, added))));
+                .forEach(list -> operations.addFirst(replace(
+                        target, list, DeviceOrder.json(now, list, orders.getOrDefault(list, List.of()), added))));
         return operations;
     }
 
@@ -119,28 +119,6 @@ public record Drift(
 
     private static Operation replace(TargetId target, Path path, String json) {
         return new Operation.Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
-    }
-
-    /** Our entries and the added ones. One that the device does not show stays behind the one that it follows here. */
-    private String inDeviceOrder(TargetSnapshot now, Path list, Map<Path, String> added) {
-        Map<Path, String> ours = new LinkedHashMap<>();
-        Nodes.at(now, list)
-                .forEach(entry -> ours.put(
-                        entry.instance().path(),
-                        JsonWriter.text(entry.instance().schema(), entry.node())));
-        List<Path> order = new ArrayList<>(orders.getOrDefault(list, List.of()));
-        order.removeIf(entry -> !ours.containsKey(entry) && !added.containsKey(entry));
-        Set<Path> shown = Set.copyOf(order);
-        Path previous = null;
-        for (Path entry : ours.keySet()) {
-            if (!shown.contains(entry)) {
-                order.add(order.indexOf(previous) + 1, entry);
-            }
-            previous = entry;
-        }
-        return order.stream()
-                .map(entry -> ours.getOrDefault(entry, added.get(entry)))
-                .collect(Collectors.joining(",", "[", "]"));
     }
 
     /** The value of a difference's node in a configuration. */

@@ -71,7 +71,8 @@ public final class PeriodicImport {
                     Map.of(),
                     hasLostMost,
                     List.of(),
-                    true);
+                    true,
+                    "");
         }
     }
 
