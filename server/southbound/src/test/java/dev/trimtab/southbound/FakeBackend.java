@@ -410,7 +410,9 @@ public final class FakeBackend implements Backend {
                         node.path(),
                         new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true),
                         unreadable.stream().collect(Collectors.toMap(Path::parse, _ -> "it has a control character"))));
-        List<Reading> readings = Stream.concat(present, ofVendor.stream()).toList();
+        List<Reading> readings = Stream.concat(
+                        present, ofVendor.stream().filter(one -> !habits.marksFromAbove() || at.contains(one.path())))
+                .toList();
         duringNextRead.getAndSet(() -> {}).run();
         return readings;
     }

@@ -14,7 +14,9 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.driver.BackendPreview;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,17 @@ class SkippedNodesTest {
 
         router.device().reportJson(policy + "/term[id=c]", INACTIVE);
         assertRefused(delete(policy));
+    }
+
+    @Test
+    void deactivationThatOnlyAReadFromAboveShowsStopsAWrite() {
+        manage(false);
+        router.device().habits = new Backend.Habits(_ -> true, _ -> false, Duration.ZERO, true);
+        router.device().reportJson(PORT, INACTIVE);
+
+        router.undo(router.set(PORT + "/mtu", "9000"));
+
+        assertThat(router.device().told()).isEmpty();
     }
 
     @Test

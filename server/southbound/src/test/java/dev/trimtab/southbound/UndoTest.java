@@ -6,8 +6,8 @@ import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -57,7 +57,8 @@ class UndoTest {
         CommitResult again = router.importAll();
         router.setting("drift", "'correct'");
 
-        await().untilAsserted(() -> assertThat(router.preview(router.server.service().rollbacks().rollBack(TestServer.ADMIN, again.index(), "", true)))
+        await().untilAsserted(() -> assertThat(router.preview(
+                        router.server.service().rollbacks().rollBack(TestServer.ADMIN, again.index(), "", true)))
                 .contains(PORT + "/mtu: where the device differs, the next drift check overwrites it"));
     }
 

@@ -19,26 +19,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;import java.util.stream.Collectors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The import of a large device, beside a plain client's read and yanglint's validation of the same configuration. */
 final class ImportBench extends gNMIGrpc.gNMIImplBase {
     private static final int LEAVES = 100_000;
     private static final int RUNS = 8;
     private static final double RATIO_MAX = 3;
-    
-/** The list is in a container: at the top, yanglint's time grows with the square of its length. */
-private static final String YANG = "module router { namespace urn:router; prefix r; container ports { list port { key name;"
-+ " leaf name { type string; } leaf description { type string; } leaf mtu { type uint16; default 1500; } leaf enabled { type boolean; } } } }";
 
-    private final String json = IntStream.range(0, LEAVES / 4).mapToObj(i -> "{\"name\":\"e" + i + "\",\"description\":\"port " + i + "\",\"mtu\":9000,\"enabled\":true}").collect(Collectors.joining(",", "{\"router:ports\":{\"port\":[", "]}}"));
+    /** The list is in a container: at the top, yanglint's time grows with the square of its length. */
+    private static final String YANG =
+            "module router { namespace urn:router; prefix r; container ports { list port { key name;"
+                    + " leaf name { type string; } leaf description { type string; } leaf mtu { type uint16; default 1500; } leaf enabled { type boolean; } } } }";
+
+    private final String json = IntStream.range(0, LEAVES / 4)
+            .mapToObj(i -> "{\"name\":\"e" + i + "\",\"description\":\"port " + i + "\",\"mtu\":9000,\"enabled\":true}")
+            .collect(Collectors.joining(",", "{\"router:ports\":{\"port\":[", "]}}"));
 
     Row run(Path folder) {
         try (ServerProcess server = Processes.server(folder);
                 var admin = new AdminClient(server)) {
             admin.send("PUT", "/api/v1/models/router/1.0.0", """
 {"source": [{"file-name": "router.yang", "implemented": true, "text": "%s"}]}""".formatted(YANG));
-Server device = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            Server device = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .addService(this)
                     .build()
                     .start();

@@ -39,6 +39,8 @@ public record DeviceProfile(
     public enum Habit {
         /** It answers a Set that fails its commit with the status INTERNAL. */
         REFUSES_WITH_INTERNAL,
+        /** It marks deactivated nodes with metadata. */
+        DEACTIVATES,
         /** It closes a connection after five seconds without a call. */
         CLOSES_IDLE_CONNECTIONS
     }
@@ -82,7 +84,9 @@ public record DeviceProfile(
             case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
             case "eos" -> vendor(Map.of("save", "never"));
             case "junos" ->
-                vendor(Map.of("origin", "openconfig", "subscribe-encoding", "proto", "master-arbitration", "false"));
+                vendor(
+                        Map.of("origin", "openconfig", "subscribe-encoding", "proto", "master-arbitration", "false"),
+                        Habit.DEACTIVATES);
             case "sonic" ->
                 vendor(
                         Map.of(

@@ -68,7 +68,8 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
                         .toList(),
                 carried,
                 all);
-        Evidence own = goal.steps().stream()
+        // A goal can be ahead of the backlog, and then lacks its own step.
+        Evidence own = Stream.concat(goal.steps().stream(), steps.stream())
                 .filter(step ->
                         step.revision().equals(revision) && !step.touched().isEmpty())
                 .findFirst()

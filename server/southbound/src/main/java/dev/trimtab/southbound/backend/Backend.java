@@ -116,9 +116,15 @@ public interface Backend extends AutoCloseable {
      * @param removesUnseen whether a delete removes such a node if the device does not show it
      * @param hashes whether the device stores the value of a leaf in another form, although the model does not say so
      * @param lag how long after a change a read may still show what was there before
+     * @param marksFromAbove whether only a read of the top node shows that a node in it is deactivated
      */
-    record Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag) {
+    record Habits(
+            Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag, boolean marksFromAbove) {
         public static final Habits STANDARD = new Habits(_ -> true, _ -> false, Duration.ZERO);
+
+        public Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag) {
+            this(removesUnseen, hashes, lag, false);
+        }
     }
 
     /** The habits in this session. Does not block. */

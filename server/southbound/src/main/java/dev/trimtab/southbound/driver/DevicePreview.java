@@ -74,7 +74,9 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             context.id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
-        add(Streams.concat(released(logged), drifting(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
+        add(
+                Streams.concat(released(logged), drifting(logged), restored(plan), leftBehind(plan), attributed(plan)),
+                all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
             add(

@@ -135,6 +135,9 @@ public final class DeviceReads {
         }
         Instance at = PathResolver.logged(model, place);
         Kind kind = at.schema().kind();
+        if (place.elements().size() > 1 && backend.habits().marksFromAbove()) {
+            return readable(model, place.parent());
+        }
         Path around = areExact() ? place : aroundOrderedLists(at);
         if (!around.equals(place)) {
             return readable(model, around);

@@ -109,7 +109,11 @@ final class GnmiBackend implements Backend {
     /** Many devices answer a Get from a cache. */
     @Override
     public Habits habits() {
-        return new Habits(_ -> true, _ -> false, Duration.ofSeconds(2));
+        return new Habits(
+                _ -> true,
+                _ -> false,
+                Duration.ofSeconds(2),
+                values.paths().profile().habits().contains(DeviceProfile.Habit.DEACTIVATES));
     }
 
     @Override
