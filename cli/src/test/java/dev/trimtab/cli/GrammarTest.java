@@ -26,7 +26,8 @@ class GrammarTest {
     private static final CommandSpec ROOT = Main.commandLine(Terminal.system()).getCommandSpec();
 
     /** These look like nouns by their verbs or their last letter, and have no list of named things. */
-    private static final Set<String> NO_NOUNS = Set.of("audit", "cluster", "policy", "restore-report", "status");
+    private static final Set<String> NO_NOUNS =
+            Set.of("audit", "cluster", "policy", "restore-report", "status", "violations");
 
     /** Labels of what the server has no list of, and of what is completed from the model. */
     private static final Set<String> NO_NAMES = Set.of(
