@@ -79,8 +79,9 @@ final class ConfiguredRouter implements AutoCloseable {
             """;
 
     /** The devices run 2.0.0, which takes longer words. */
-    private static final Models MODELS =
-            TestModels.versions("net", Map.of("1.0.0", YANG, "2.0.0", YANG.replace("1..12", "1..99")));
+    private static final Models MODELS = TestModels.versions(
+            "net",
+            Map.of("1.0.0", YANG, "2.0.0", YANG.replace("1..12", "1..99"), "3.0.0", YANG.replace("rule", "renamed")));
 
     final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
     final TestServer server = new TestServer(MODELS);

@@ -172,6 +172,20 @@ class SkippedNodesTest {
     }
 
     @Test
+    void migrationDropsNoEntriesBeforeASkippedOne() {
+        router.device().configure("/net/rule[id=" + LONG + "]", "{}");
+        manage(false);
+        String before = router.device().configuration();
+
+        CommitResult migration = router.server.commit(TargetOperations.migrate(ROUTER, "3.0.0"));
+
+        router.awaitState("refused", "could not return to its position");
+        router.undo(migration);
+        router.awaitState("in-sync");
+        assertThat(router.device().configuration()).isEqualTo(before);
+    }
+
+    @Test
     void migrationLeavesReportedDriftAndDeliversWhatWaited() {
         manage(false);
         router.device().configure("/net/host", json("'theirs'"));

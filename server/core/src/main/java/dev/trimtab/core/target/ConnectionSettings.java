@@ -172,4 +172,8 @@ public record ConnectionSettings(
             boolean tls, @Nullable String name, @Nullable String credentials) {
         public static final Security NONE = new Security(false, null, null);
     }
+
+    public SaveMode saveMode() {
+        return profile.save();
+    }
 }

@@ -28,7 +28,7 @@ public record DeviceProfile(
         long messageBytesMax,
         @Nullable Encoding subscribeEncoding,
         boolean checksTerm,
-        Save save,
+        SaveMode save,
         Set<Habit> habits) {
 
     private static final long ANY_SIZE = Long.MAX_VALUE;
@@ -43,13 +43,6 @@ public record DeviceProfile(
         DEACTIVATES,
         /** It closes a connection after five seconds without a call. */
         CLOSES_IDLE_CONNECTIONS
-    }
-
-    /** Who saves a change for the device's next start. */
-    public enum Save {
-        NEVER,
-        BY_DEVICE,
-        BY_SERVER
     }
 
     /** The elements of a path that are qualified with their module. */
@@ -124,7 +117,7 @@ public record DeviceProfile(
                 ANY_SIZE,
                 null,
                 true,
-                Save.BY_DEVICE,
+                SaveMode.BY_DEVICE,
                 habits);
     }
 
@@ -158,7 +151,9 @@ public record DeviceProfile(
                         .map(text -> Encoding.valueOf(constant(text)))
                         .orElse(subscribeEncoding),
                 setting.apply("master-arbitration").map(Boolean::parseBoolean).orElse(checksTerm),
-                setting.apply("save").map(text -> Save.valueOf(constant(text))).orElse(save),
+                setting.apply("save")
+                        .map(text -> SaveMode.valueOf(constant(text)))
+                        .orElse(save),
                 habits);
     }
 

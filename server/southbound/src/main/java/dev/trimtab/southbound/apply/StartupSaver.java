@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.core.target.DeviceProfile;
+import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -30,7 +30,7 @@ public final class StartupSaver {
     private final BackendContext context;
     private final Backend backend;
     private final long term;
-    private final DeviceProfile.Save mode;
+    private final SaveMode mode;
 
     /** Whether the device may have got a change since the last save. It is stored, so that the next leader saves. */
     private boolean isUnsaved;
@@ -44,8 +44,8 @@ public final class StartupSaver {
         this.context = context;
         this.backend = backend;
         this.term = term;
-        this.mode = context.connection().profile().save();
-        this.isUnsaved = mode != DeviceProfile.Save.BY_DEVICE
+        this.mode = context.connection().saveMode();
+        this.isUnsaved = mode != SaveMode.BY_DEVICE
                 && context.records().unsaved().get(MARK).isPresent();
         if (context.connection().isObserved()) {
             context.report()
@@ -53,7 +53,7 @@ public final class StartupSaver {
                             isUnsaved
                                     ? "the server has not saved its changes from before the observing; save them at the device"
                                     : "");
-        } else if (mode == DeviceProfile.Save.NEVER) {
+        } else if (mode == SaveMode.NEVER) {
             context.report().unsaved(NOT_SAVED);
         } else {
             unreachable();
@@ -62,9 +62,8 @@ public final class StartupSaver {
 
     /** Called before a plan is applied. One that sends nothing, as an import's, leads to no save. */
     public void sending(Plan plan) {
-        isFirstChange = !isUnsaved
-                && mode != DeviceProfile.Save.BY_DEVICE
-                && !plan.change().isEmpty();
+        isFirstChange =
+                !isUnsaved && mode != SaveMode.BY_DEVICE && !plan.change().isEmpty();
         if (isFirstChange) {
             context.records().unsaved().put(MARK, "true");
             isUnsaved = true;
@@ -103,7 +102,7 @@ public final class StartupSaver {
 
     /** Saves a change that the device has just taken, if it is final. Returns what its result has to say about saving. */
     public Optional<String> applied(TargetSnapshot has) {
-        if (mode == DeviceProfile.Save.NEVER) {
+        if (mode == SaveMode.NEVER) {
             return Optional.of(NOT_SAVED);
         }
         return isDue() && isFinal(has) ? save() : Optional.empty();
@@ -118,7 +117,7 @@ public final class StartupSaver {
 
     private boolean isDue() {
         return isUnsaved
-                && mode == DeviceProfile.Save.BY_SERVER
+                && mode == SaveMode.BY_SERVER
                 && !context.connection().isObserved()
                 && context.sent().isOurs();
     }
@@ -148,7 +147,7 @@ public final class StartupSaver {
     private void clear() {
         context.records().unsaved().remove(MARK);
         isUnsaved = false;
-        if (mode == DeviceProfile.Save.BY_SERVER) {
+        if (mode == SaveMode.BY_SERVER) {
             context.report().unsaved("");
         }
     }

@@ -81,7 +81,18 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
 
     /** Refuses a plan that deletes or moves an entry of an ordered list which no undo could put back at its position. */
     void requireUndoable(Plan plan) throws BackendRefusedException, BackendUnavailableException {
-        TargetSnapshot to = plan.to();
+        requireUndoable(plan, plan.to(), reads);
+        for (TargetSnapshot earlier : plan.from()) {
+            if (!earlier.model().equals(plan.to().model())) {
+                // Only the earlier model knows the lists that a migration drops.
+                requireUndoable(plan, earlier, new DeviceReads(backend));
+            }
+        }
+    }
+
+    /** @param to has the model in which the device is read */
+    private void requireUndoable(Plan plan, TargetSnapshot to, DeviceReads reads)
+            throws BackendRefusedException, BackendUnavailableException {
         Set<Path> deleted = Set.copyOf(plan.change().deletes());
         List<TargetSnapshot> ours =
                 Stream.concat(plan.from().stream(), Stream.of(to)).toList();

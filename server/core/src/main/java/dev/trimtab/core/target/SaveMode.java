@@ -1,0 +1,8 @@
+package dev.trimtab.core.target;
+
+/** Who saves a change for the device's next start. */
+public enum SaveMode {
+    NEVER,
+    BY_DEVICE,
+    BY_SERVER
+}
