@@ -23,6 +23,8 @@ echo 'netconf:$6$trimtab$txKJ5wvbnlZaV1QiZVQAxeSzP4qEHuQpnM15NGa6dfKGShRwraUQ6M4
 cat > "$folder/sshd_config" << CONFIG
 ListenAddress 127.0.0.1:$port
 HostKey /run/device/host-key
+# The default, sntrup761, costs a Java client up to a second for each session.
+KexAlgorithms curve25519-sha256
 AuthorizedKeysFile /run/device/ssh-privatekey.pub
 PidFile none
 StrictModes no

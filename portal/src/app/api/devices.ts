@@ -38,6 +38,9 @@ export class Devices {
     const place = url('/api/v1/targets/{target}/import', { target });
     const { foreign, violations = [] } = await this.http.get(place);
     await this.http.send('POST', place);
-    return [...foreign.map(one => `Not imported: ${one.path}: ${one.message}`), ...violations.map(one => `Breaks a rule: ${one.path}: ${one.message}`)];
+    return [
+      ...foreign.map(one => `Not imported: ${one.path}: ${one.message}`),
+      ...violations.map(one => `Breaks a rule: ${one.path}: ${one.message}`),
+    ];
   }
 }

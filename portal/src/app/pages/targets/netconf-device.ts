@@ -63,7 +63,14 @@ export class NetconfDevice {
     const name = this.name();
     const { address, port, credentials: stored, username, password, modules, observed } = this.value();
     const files = { username, password, known_hosts: this.key()?.['known-hosts'] };
-    const connection = { protocol: 'netconf', address, port: Number(port), credentials: stored || name, drift: 'report', ...(observed ? { 'observe-only': true } : {}) };
+    const connection = {
+      protocol: 'netconf',
+      address,
+      port: Number(port),
+      credentials: stored || name,
+      drift: 'report',
+      ...(observed ? { 'observe-only': true } : {}),
+    };
     const [model, version] = this.model() ? this.model().split(' ') : [name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), VERSION];
     await this.attempt.run(async () => {
       this.step.set('Fetching its models…');
