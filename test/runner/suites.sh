@@ -14,9 +14,7 @@ enqueue_checks() {
 
 run_at_low_priority() (
     renice -n 19 -p "$BASHPID" >/dev/null
-    for name in "$@"; do
-        run_check "$name"
-    done
+    run_check "$1"
 )
 
 check_packages() { run_check archive && run_check packages; }
@@ -56,7 +54,7 @@ has_turn() {
 
 # What --all adds to the usual run.
 run_rest() {
-    local module apart
+    local module name apart
     prepare_integration
     ! has_turn 1 "the browser's pages" || enqueue_checks browser-pages
     if has_turn 2 "the packaging and the browser's journeys"; then
@@ -75,7 +73,9 @@ run_rest() {
     run_queue
     # Its clients load the nodes for as long as it lasts, and a node that starves loses its lead. So others get only what it leaves.
     enqueue test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
-    enqueue run_at_low_priority "${java_lint_checks[@]}"
+    for name in "${java_lint_checks[@]}"; do
+        enqueue run_at_low_priority "$name"
+    done
     run_queue
     run_check example-adapter # it runs Maven on the modules' folders, so never beside their tests
     run_check conformance-table

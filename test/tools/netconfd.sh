@@ -24,7 +24,7 @@ cat > "$folder/sshd_config" << CONFIG
 ListenAddress 127.0.0.1:$port
 HostKey /run/device/host-key
 # The default, sntrup761, costs a Java client up to a second for each session.
-KexAlgorithms curve25519-sha256
+KexAlgorithms -sntrup*
 AuthorizedKeysFile /run/device/ssh-privatekey.pub
 PidFile none
 StrictModes no
