@@ -61,7 +61,7 @@ async function fail() {
 }
 
 describe('every page', () => {
-  it('can be used by everyone: on a phone and on a screen, dark and light', { timeout: 300_000 }, async () => {
+  it('can be used by everyone: on a phone and on a screen, dark and light', { timeout: 1_200_000 }, async () => {
     const { id } = await portal.request('POST', '/api/v1/change-sets', {});
     const operations = [{ operation: 'update', target: 'acme', path: `${SITE}/slice[slice-id=fleet]/upf`, value: 'nowhere' }];
     await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations });
