@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.controller.Supervised;
@@ -135,7 +136,12 @@ final class BackendControllers {
                 .forEach(backend -> backend.backlog().signal());
     }
 
-    synchronized void add(Change change) {
+    /** Wakes the reconcilers that save a device's changes once they are final. */
+void saveIfDue(TargetId target) {
+ of(target).stream().filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER).forEach(backend -> backend.backlog().signal());
+}
+
+synchronized void add(Change change) {
         if (change.tree() == Change.Tree.INTENDED) {
             of(change.target()).forEach(backend -> backend.add(change));
             if (change.target().equals(TargetId.SYSTEM)) {

@@ -575,7 +575,7 @@ public final class BackendService {
             throw new Failure.FailedPrecondition("the device shows nothing, so its last import is kept").asException();
         }
         return new Takeover(
-                List.of(PeriodicImport.replacement(target, found)),
+                List.of(Operation.Replace.ofJson(target, Path.ROOT, found.json())),
                 Map.of(target, present),
                 "taken over from the backend",
                 "",

@@ -184,6 +184,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 Optional.empty(),
                 List.of()));
         transactions.avoid(holds);
+transactions.confirmedCommits().onDecision(controllers::saveIfDue);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
         // Before any reconciler reads a tree, so that none misses a change.

@@ -1,5 +1,9 @@
 package dev.trimtab.core.transaction;
 
+import com.google.common.collect.Sets;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Ascii;
@@ -72,6 +76,7 @@ public final class ConfirmedCommits {
     private final Audit audit;
     private final InstantSource clock;
     private final CommitLocks locks;
+private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
 
     /** By the version of the commit's record. */
     private final Map<Long, Retry> retries = new ConcurrentHashMap<>();
@@ -94,7 +99,14 @@ public final class ConfirmedCommits {
         this.locks = new CommitLocks(store, authorizer);
     }
 
-    CommitLocks locks() {
+    /** Calls {@code listener} with each target of a commit that was confirmed, extended or undone. It must return quickly. */
+public void onDecision(Consumer<TargetId> listener) { listeners.add(listener); }
+
+private void decided(Stored stored) {
+ Sets.union(Set.copyOf(stored.commit().locked()), stored.commit().unlocked().keySet()).forEach(target -> listeners.forEach(listener -> listener.accept(target)));
+}
+
+CommitLocks locks() {
         return locks;
     }
 
@@ -195,7 +207,7 @@ public final class ConfirmedCommits {
     void undone(long index) {
         CommitRecord.failed(store).stream()
                 .filter(stored -> requireNonNull(stored.commit().failed()).transaction() == index)
-                .forEach(stored -> store.change(stored.removal(store)));
+                .forEach(stored -> { store.change(stored.removal(store)); decided(stored); });
     }
 
     /** Refuses with {@code FailedPrecondition} while a commit locks a target that the principal may see. */
@@ -284,7 +296,8 @@ public final class ConfirmedCommits {
             if (stored.commit().failed() == null && isOverdue(stored)) {
                 requireUndoFails(stored);
             } else if (store.change(changes.apply(stored))) {
-                note(principal, kind, stored.commit(), Outcome.DONE);
+                decided(stored);
+note(principal, kind, stored.commit(), Outcome.DONE);
                 return;
             }
         }
@@ -510,7 +523,8 @@ public final class ConfirmedCommits {
             if (!store.change(removal)) {
                 throw new RecordChangedException(stored.row().record().key());
             }
-            return new CommitResult(0, clock.instant(), Map.of());
+            decided(stored);
+return new CommitResult(0, clock.instant(), Map.of());
         }
         transactions.awaitLog();
         try {
@@ -519,7 +533,8 @@ public final class ConfirmedCommits {
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(command.with(removal));
-            Rollback.noteUndone(transaction.index(), result, store);
+            decided(stored);
+Rollback.noteUndone(transaction.index(), result, store);
             return result;
         } catch (FailureException e) {
             boolean isSame = CommitRecord.commits(store)

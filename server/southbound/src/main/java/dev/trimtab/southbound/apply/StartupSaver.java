@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.apply;
 
+import dev.trimtab.southbound.state.UnsavedCause;
 import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
@@ -13,18 +14,16 @@ import java.util.Optional;
 
 /** Says when a device's restart would lose changes, and saves them if the settings ask for that. Not thread-safe. */
 public final class StartupSaver {
-    /** Begins the state's {@code unsaved} after a failed save. */
-    public static final String FAILED = "saving has failed, and is tried again: ";
+    private static final String FAILED = "saving has failed, and is tried again: ";
 
-    /** Begins it while the server cannot try. */
-    public static final String WAITING = "changes are not saved yet: ";
+    private static final String WAITING = "changes are not saved yet: ";
 
     private static final String UNTIL_IN_SYNC = "the server saves when the device is in sync";
     private static final String NOT_SAVED =
             "the device does not save changes by default, so its restart loses them; see the setting connection/save";
 
     private static final String MARK = "changes";
-    private static final Duration CONFIRMATION_POLL = Duration.ofSeconds(1);
+    
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final BackendContext context;
@@ -48,13 +47,9 @@ public final class StartupSaver {
         this.isUnsaved = mode != SaveMode.BY_DEVICE
                 && context.records().unsaved().get(MARK).isPresent();
         if (context.connection().isObserved()) {
-            context.report()
-                    .unsaved(
-                            isUnsaved
-                                    ? "the server has not saved its changes from before the observing; save them at the device"
-                                    : "");
+            if (isUnsaved) { context.report().unsaved(UnsavedCause.OFF, "the server has not saved its changes from before the observing; save them at the device"); }
         } else if (mode == SaveMode.NEVER) {
-            context.report().unsaved(NOT_SAVED);
+            context.report().unsaved(UnsavedCause.OFF, NOT_SAVED);
         } else {
             unreachable();
         }
@@ -90,12 +85,12 @@ public final class StartupSaver {
                 || context.sent().confirmed().filter(this::isFinal).isEmpty()) {
             boolean hasRefused = context.report().hasRefused();
             context.report()
-                    .unsaved(WAITING
+                    .unsaved(UnsavedCause.WAITING, WAITING
                             + (context.marks().isPending(context.id().target()) && !hasRefused
                                     ? "a change is saved when it is confirmed"
                                     : UNTIL_IN_SYNC));
-            // Each round sends a refused change again.
-            return Optional.of(now.plus(hasRefused ? RETRY : CONFIRMATION_POLL));
+            // The end of a pending commit starts a round sooner.
+            return Optional.of(now.plus(RETRY));
         }
         return save().map(_ -> nextTry);
     }
@@ -111,7 +106,7 @@ public final class StartupSaver {
     /** Nothing can be saved for now, whether or not a commit is confirmed meanwhile. */
     public void unreachable() {
         if (isDue()) {
-            context.report().unsaved(WAITING + UNTIL_IN_SYNC);
+            context.report().unsaved(UnsavedCause.WAITING, WAITING + UNTIL_IN_SYNC);
         }
     }
 
@@ -131,7 +126,7 @@ public final class StartupSaver {
             return Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             String reason = FAILED + e.getMessage();
-            context.report().unsaved(reason);
+            context.report().unsaved(UnsavedCause.FAILED, reason);
             nextTry = context.clock().instant().plus(RETRY);
             return Optional.of(reason);
         }
@@ -148,7 +143,7 @@ public final class StartupSaver {
         context.records().unsaved().remove(MARK);
         isUnsaved = false;
         if (mode == SaveMode.BY_SERVER) {
-            context.report().unsaved("");
+            context.report().saved();
         }
     }
 }

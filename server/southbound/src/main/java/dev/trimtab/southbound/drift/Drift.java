@@ -91,7 +91,7 @@ public record Drift(
                 added.put(at.path(), present);
                 lists.add(Nodes.list(at.path()));
             } else {
-                operations.add(replace(target, edit.path(), present));
+                operations.add(Operation.Replace.ofJson(target, edit.path(), present));
             }
         }
         // Inner lists come last, so that the list around them does not overwrite them.
@@ -99,7 +99,7 @@ public record Drift(
                 .filter(orders::containsKey)
                 .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
                         .reversed())
-                .forEach(list -> operations.addFirst(replace(
+                .forEach(list -> operations.addFirst(Operation.Replace.ofJson(
                         target, list, DeviceOrder.json(now, list, orders.getOrDefault(list, List.of()), added))));
         return operations;
     }
@@ -117,9 +117,7 @@ public record Drift(
                         + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read";
     }
 
-    private static Operation replace(TargetId target, Path path, String json) {
-        return new Operation.Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
-    }
+
 
     /** The value of a difference's node in a configuration. */
     static Optional<String> configured(Edit edit, TargetSnapshot now) {

@@ -151,7 +151,7 @@ public final class PeriodicImport {
 
         CommitResult result = commit.apply(new Command(
                         AUTHOR,
-                        List.of(replacement(target, found)),
+                        List.of(Operation.Replace.ofJson(target, Path.ROOT, found.json())),
                         "observed at the device",
                         "",
                         Map.of(target, stored.revision()),
@@ -163,10 +163,7 @@ public final class PeriodicImport {
         }
     }
 
-    public static Operation replacement(TargetId target, DeviceConfiguration found) {
-        return new Operation.Replace(
-                target, Path.ROOT, new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true));
-    }
+
 
     /** Changes that still waited when the observing began were never sent, and so count as superseded. */
     private void confirm(TargetSnapshot found) throws InterruptedException {

@@ -75,7 +75,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
         add(
-                Streams.concat(released(logged), drifting(logged), restored(plan), leftBehind(plan), attributed(plan)),
+                Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)),
                 all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
@@ -142,15 +142,10 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                 : ""));
     }
 
-    private Stream<String> released(LoggedChange logged) {
-        return !logged.isImportAt(context.id()) || !logged.lineage().isUndo()
-                ? Stream.empty()
-                : Stream.of("nothing is deleted on the device, since this undoes an import"
-                        + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : ""));
-    }
 
-    /** The undo of a repeated import brings back values that the device does not have. */
-    private Stream<String> drifting(LoggedChange logged) {
+
+    /** It deletes nothing. After a repeated import it brings back values that the device does not have. */
+    private Stream<String> undoneImport(LoggedChange logged) {
         if (!logged.isImportAt(context.id()) || !logged.lineage().isUndo()) {
             return Stream.empty();
         }
@@ -159,9 +154,8 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
             case ADOPT -> "it is overwritten";
             default -> "that stays as drift until you correct it";
         };
-        return logged.edits().stream()
-                .filter(Edit.Put.class::isInstance)
-                .map(edit -> "! " + edit.path() + ": where the device differs, " + then);
+        String released = "nothing is deleted on the device, since this undoes an import" + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : "");
+return Stream.concat(Stream.of(released), logged.edits().stream().filter(Edit.Put.class::isInstance).map(edit -> "! " + edit.path() + ": where the device differs, " + then));
     }
 
     private Stream<String> restored(Plan plan) {

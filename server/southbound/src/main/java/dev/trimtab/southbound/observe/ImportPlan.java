@@ -93,7 +93,7 @@ public record ImportPlan(
         DeviceConfiguration.Gone gone = found.gone(present);
         return new ImportPlan(
                 found,
-                List.of(replace(present, Path.ROOT, found.json())),
+                List.of(Operation.Replace.ofJson(present.target(), Path.ROOT, found.json())),
                 gone.lacking(),
                 gone.attributed(),
                 List.of(),
@@ -140,7 +140,7 @@ public record ImportPlan(
         List<Operation> operations = edits.stream()
                 .distinct()
                 .map(edit -> edit instanceof Edit.Put put
-                        ? replace(present, put.path(), put.json())
+                        ? Operation.Replace.ofJson(present.target(), put.path(), put.json())
                         : new Operation.Delete(present.target(), edit.path()))
                 .toList();
         DeviceConfiguration.Gone gone = found.gone(present, after);
@@ -212,10 +212,7 @@ public record ImportPlan(
                 .toList();
     }
 
-    private static Operation replace(TargetSnapshot present, Path path, String json) {
-        return new Operation.Replace(
-                present.target(), path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
-    }
+
 
     private static FailureException refusal(String reason) {
         return new Failure.FailedPrecondition(reason).asException();

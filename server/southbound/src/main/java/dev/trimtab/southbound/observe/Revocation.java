@@ -29,6 +29,6 @@ public record Revocation(Path path, String json) {
     public Operation operation(TargetId target) {
         return json.isEmpty()
                 ? new Operation.Delete(target, path)
-                : new Operation.Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
+                : Operation.Replace.ofJson(target, path, json);
     }
 }

@@ -96,7 +96,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
-        unsaved("");
+        saved();
         notImported(List.of());
         subscriptionError("");
         report(edits);
@@ -248,10 +248,14 @@ public final class StateReport {
         note("not-imported", withoutKeys(nodes));
     }
 
-    /** Why a restart of the device would lose changes; empty if it would not. */
-    public void unsaved(String reason) {
-        note("unsaved", reason);
-    }
+/** Says why a restart of the device would lose changes. */
+public void unsaved(UnsavedCause cause, String reason) { noteUnsaved(cause.word(), masked(reason)); }
+
+public void saved() { noteUnsaved("", ""); }
+
+private synchronized void noteUnsaved(String cause, String reason) {
+ put(noted("unsaved-cause", cause), noted("unsaved", reason).toArray(Edit[]::new));
+}
 
     /** Why the backend reports no state; empty if it does. */
     void subscriptionError(String reason) {
@@ -259,13 +263,14 @@ public final class StateReport {
     }
 
     private synchronized void note(String name, String text) {
-        if (!text.equals(notes.getOrDefault(name, ""))) {
-            notes.put(name, text);
-            put(
-                    text.isEmpty()
-                            ? new Edit.Delete(state.child(name), "\"\"")
-                            : leaf(name, Ascii.truncate(masked(text), ERROR_MAX, "")));
-        }
+ report(noted(name, masked(text)));
+}
+
+/** The edit of a leaf that is absent for an empty text; none if the text is the same. */
+private List<Edit> noted(String name, String text) {
+ if (text.equals(notes.getOrDefault(name, ""))) { return List.of(); }
+ notes.put(name, text);
+ return List.of(text.isEmpty() ? new Edit.Delete(state.child(name), "\"\"") : leaf(name, Ascii.truncate(text, ERROR_MAX, "")));
     }
 
     /** Whether the backend gets the term with each change. */
@@ -485,7 +490,7 @@ public final class StateReport {
     }
 
     private synchronized void report(List<Edit> edits) {
-        if (!ended) {
+        if (!ended && !edits.isEmpty()) {
             target.report(backend, edits);
         }
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.southbound.state.UnsavedCause;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimap;
@@ -259,10 +260,10 @@ public final class BackendAlarms implements AlarmSource {
         }
 
         private void checkSaved(boolean isConnected) {
-            String unsaved = state.text("unsaved");
-            if (unsaved.startsWith(StartupSaver.FAILED)) {
-                findings.raise(finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", unsaved));
-            } else if (!isConnected || unsaved.startsWith(StartupSaver.WAITING)) {
+            String cause = state.text("unsaved-cause");
+            if (cause.equals(UnsavedCause.FAILED.word())) {
+                findings.raise(finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", state.text("unsaved")));
+            } else if (!isConnected || cause.equals(UnsavedCause.WAITING.word())) {
                 add(unknown.lasting, name, NOT_SAVED);
             }
         }
