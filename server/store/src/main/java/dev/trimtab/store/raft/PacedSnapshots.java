@@ -47,6 +47,12 @@ public final class PacedSnapshots implements RpcType {
             super(server, state, follower);
         }
 
+        /** Without entries for a member that it has no stream to, Ratis would spin until the next heartbeat. */
+        @Override
+        public long getWaitTimeMs() {
+            return hasAppendEntries() ? super.getWaitTimeMs() : getHeartbeatWaitTimeMs();
+        }
+
         /** After an exception Ratis sends a heartbeat, and tries again. */
         @Override
         public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {

@@ -43,7 +43,9 @@ final class RaftNode implements AutoCloseable {
     /** It only waits for itself. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(100);
 
-    private static final Duration HEARTBEAT = Duration.ofMillis(50);
+    /** There is no other member that could miss one. */
+    static final Duration HEARTBEAT = Duration.ofMinutes(1);
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final AtomixCluster cluster;

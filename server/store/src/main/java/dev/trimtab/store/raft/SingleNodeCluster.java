@@ -10,6 +10,7 @@ import io.atomix.cluster.messaging.ManagedUnicastService;
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.cluster.messaging.MessagingService;
 import io.atomix.cluster.messaging.UnicastService;
+import io.atomix.cluster.protocol.HeartbeatMembershipProtocolConfig;
 import io.atomix.utils.Version;
 import io.atomix.utils.net.Address;
 import java.time.Duration;
@@ -36,6 +37,8 @@ final class SingleNodeCluster extends AtomixCluster {
         super(
                 new ClusterConfig()
                         .setClusterId(clusterId)
+                        .setProtocolConfig(
+                                new HeartbeatMembershipProtocolConfig().setHeartbeatInterval(RaftNode.HEARTBEAT))
                         .setNodeConfig(new MemberConfig().setId(memberId).setAddress(SELF)),
                 Version.from("3.1.12"),
                 new Messages(),
