@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.document.DocumentReader;
@@ -18,21 +19,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What features add to the engine: functions, and workflows that run without being configured. Thread-safe. */
+/** What features add to the engine: functions, and workflows that run without being configured. These are compiled at their first use. Thread-safe. */
 public final class Library {
     /** By text. A node builds a library each time it becomes the leader. */
     private static final Map<String, Definition> COMPILED = new ConcurrentHashMap<>();
 
     private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
     private final Map<String, StepFunction> functions = new ConcurrentHashMap<>();
-    private final Map<String, Workflow> byText = new ConcurrentHashMap<>();
-
-    private final Map<String, Definition> successors = new ConcurrentHashMap<>();
+    private final List<Supplier<Included>> included = new CopyOnWriteArrayList<>();
+    private final Map<String, Supplier<Definition>> successors = new ConcurrentHashMap<>();
 
     private final List<Guard> guards = new CopyOnWriteArrayList<>();
+
+    private record Included(String text, Workflow workflow) {}
 
     /** A feature's rules for its workflows, which also hold for edited copies and earlier versions. */
     public interface Guard {
@@ -65,8 +68,10 @@ public final class Library {
      * @param file has its entry as {@code value}, like the files of {@code workflow/library}
      */
     public void add(URL file) {
-        JsonNode entry = entry(file);
-        byText.put(entry.path("definition").asText(), Workflow.of(definition(entry), entry));
+        included.add(Suppliers.memoize(() -> {
+            JsonNode entry = entry(file);
+            return new Included(entry.path("definition").asText(), Workflow.of(definition(entry), entry));
+        }));
     }
 
     /**
@@ -75,13 +80,14 @@ public final class Library {
      * @param sha256 of the released text, without the white space around it
      */
     public void succeed(String sha256, URL file) {
-        successors.put(sha256, definition(entry(file)));
+        successors.put(sha256, Suppliers.memoize(() -> definition(entry(file))));
     }
 
     Optional<Definition> successor(String text) {
         return Optional.ofNullable(successors.get(Hashing.sha256()
-                .hashString(text.strip(), StandardCharsets.UTF_8)
-                .toString()));
+                        .hashString(text.strip(), StandardCharsets.UTF_8)
+                        .toString()))
+                .map(Supplier::get);
     }
 
     private static JsonNode entry(URL file) {
@@ -117,10 +123,10 @@ public final class Library {
     }
 
     Stream<Workflow> workflows() {
-        return byText.values().stream();
+        return included.stream().map(one -> one.get().workflow());
     }
 
     boolean hasDefinition(@Nullable String text) {
-        return text != null && byText.containsKey(text);
+        return included.stream().anyMatch(one -> one.get().text().equals(text));
     }
 }

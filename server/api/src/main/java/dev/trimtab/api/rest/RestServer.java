@@ -117,7 +117,7 @@ public final class RestServer implements AutoCloseable {
         Problems.register(config.routes);
         var origins = new Origins(settings.http().origins());
         config.routes.before(origins::allowTrusted);
-        routes(new ResourceRoutes(config.routes), origins);
+        routes(new ResourceRoutes(config), origins);
     }
 
     private static CompressionStrategy compression(int level) {
@@ -142,7 +142,7 @@ public final class RestServer implements AutoCloseable {
         core.declared(provider);
         extensions.forEach(extension -> extension.routes(api));
         core.nodes();
-        document.complete();
+
         resources.putAll(routes.register());
     }
 

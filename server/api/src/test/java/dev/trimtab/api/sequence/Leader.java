@@ -12,6 +12,7 @@ import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.connections.Loop;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -203,21 +204,21 @@ public final class Leader implements AutoCloseable {
     }
 
     private static final class Once implements Controller.Context {
-        private boolean isDone;
+        private final Loop loop = new Loop();
 
         @Override
-        public boolean isStopping() {
-            return isDone;
+        public Loop loop() {
+            return loop;
         }
 
         @Override
         public boolean sleep(Duration time) {
-            return !isDone;
+            return !isStopping();
         }
 
         @Override
         public void succeeded() {
-            isDone = true;
+            loop.stop();
         }
     }
 

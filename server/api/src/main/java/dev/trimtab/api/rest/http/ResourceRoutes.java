@@ -8,17 +8,24 @@ import static io.javalin.http.HandlerType.PATCH;
 import static io.javalin.http.HandlerType.POST;
 import static io.javalin.http.HandlerType.PUT;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.engine.failure.Failure;
-import io.javalin.config.RoutesConfig;
+import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
+import io.javalin.http.servlet.JavalinServletContext;
+import io.javalin.router.Endpoint;
+import io.javalin.router.EndpointNotFound;
+import io.javalin.router.ParsedEndpoint;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,18 +36,21 @@ public final class ResourceRoutes {
     /** The attribute of a request that has its method and the path of its resource, as it was added. */
     public static final String ROUTE = "trimtab.route";
 
+    private static final Pattern AFTER_PREFIX = Pattern.compile("/?([{<*].*)?$");
     private static final List<HandlerType> METHODS = List.of(GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS);
     /** Those that no resource has are refused by each with what it has. */
     private static final List<HandlerType> KNOWN =
             HandlerType.values().stream().filter(HandlerType::isHttpMethod).toList();
 
-    private final RoutesConfig routes;
+    private final JavalinConfig config;
     private final Map<String, Map<HandlerType, Handler>> resources = new LinkedHashMap<>();
 
-    public ResourceRoutes(RoutesConfig routes) {
-        this.routes = routes;
+    /** @param prefix the part of its path before the first parameter */
+    private record Route(String prefix, Supplier<ParsedEndpoint> endpoint) {}
 
-        routes.before(ResourceRoutes::requireMethod);
+    public ResourceRoutes(JavalinConfig config) {
+        this.config = config;
+        config.routes.before(ResourceRoutes::requireMethod);
     }
 
     private static void requireMethod(Context ctx) {
@@ -56,22 +66,42 @@ public final class ResourceRoutes {
 
     /** Hands the resources to the server, where the first that fits a URL wins, and returns the methods of each. */
     public Map<String, Set<HandlerType>> register() {
-        resources.forEach(this::register);
+        List<Route> routes = resources.entrySet().stream()
+                .map(one -> route(one.getKey(), one.getValue()))
+                .toList();
+        KNOWN.forEach(method -> config.routes.addHttpHandler(method, "*", ctx -> dispatch(routes, ctx)));
         return resources.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, one -> one.getValue().keySet()));
     }
 
-    private void register(String path, Map<HandlerType, Handler> handlers) {
-        String allowed = allowed(method -> handlers.containsKey(HandlerType.findOrCreate(method)));
-        Handler others = handlers.getOrDefault(OPTIONS, ctx -> allow(ctx, allowed));
-        for (HandlerType method : KNOWN) {
-            Handler handler = handlers.getOrDefault(method.equals(HEAD) ? GET : method, others);
-            String route = handlers.containsKey(method) ? method.name() + " " + path : "other";
-            routes.addHttpHandler(method, path, ctx -> {
-                ctx.attribute(ROUTE, route);
-                handler.handle(ctx);
-            });
+    /** Its pattern is compiled at its first use. Javalin would compile it for each method, before a new leader takes a write. */
+    private Route route(String path, Map<HandlerType, Handler> handlers) {
+        return new Route(
+                AFTER_PREFIX.matcher(path).replaceFirst(""),
+                Suppliers.memoize(() -> new ParsedEndpoint(
+                        new Endpoint(GET, path, ctx -> handle(path, handlers, ctx)), config.router)));
+    }
+
+    private static void dispatch(List<Route> routes, Context ctx) {
+        String path = ctx.path();
+        for (Route route : routes) {
+            if (path.startsWith(route.prefix()) && route.endpoint().get().matches(path)) {
+                route.endpoint().get().handle((JavalinServletContext) ctx, path);
+                return;
+            }
+        }
+        throw new EndpointNotFound(ctx.method(), path);
+    }
+
+    private static void handle(String path, Map<HandlerType, Handler> handlers, Context ctx) throws Exception {
+        HandlerType method = ctx.method();
+        ctx.attribute(ROUTE, handlers.containsKey(method) ? method.name() + " " + path : "other");
+        Handler handler = handlers.getOrDefault(method.equals(HEAD) ? GET : method, handlers.get(OPTIONS));
+        if (handler == null) {
+            allow(ctx, allowed(name -> handlers.containsKey(HandlerType.findOrCreate(name))));
+        } else {
+            handler.handle(ctx);
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import dev.trimtab.apigen.SharedComponents;
 import dev.trimtab.contract.Endpoint;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The OpenAPI document of what all models share, merged from the fragments whose endpoints this server has. */
 public final class CommonApi {
@@ -23,7 +25,7 @@ public final class CommonApi {
 
     private final Set<String> fragments = new LinkedHashSet<>(List.of("common"));
     private final Set<String> bound = new HashSet<>();
-    private volatile byte[] text = {};
+    private final Supplier<byte[]> text = Suppliers.memoize(this::merge);
 
     /** Notes that an endpoint has a handler. */
     public void add(Endpoint<?, ?> endpoint) {
@@ -34,11 +36,11 @@ public final class CommonApi {
     }
 
     /**
-     * Merges the fragments, once all handlers are bound.
+     * Merges the fragments at the first request, when all handlers are bound.
      *
      * @throws IllegalStateException if one of their operations has no handler
      */
-    public void complete() {
+    private byte[] merge() {
         try {
             ObjectNode document = JSON.createObjectNode();
             for (String fragment : fragments) {
@@ -53,7 +55,7 @@ public final class CommonApi {
                 throw new IllegalStateException("these operations have no handler: " + unbound);
             }
             SharedComponents.addTo(document);
-            text = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(document);
+            return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(document);
         } catch (IOException e) {
             throw new UncheckedIOException("a fragment of the API cannot be read", e);
         }
@@ -70,6 +72,6 @@ public final class CommonApi {
     }
 
     byte[] text() {
-        return text.clone();
+        return text.get().clone();
     }
 }
