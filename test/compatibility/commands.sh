@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # Lists the commands, options and settings of a launcher, one a line, as its help and its error for an unknown setting name them.
 #
-#   test/compatibility/commands.sh LAUNCHER
+#   test/compatibility/commands.sh LAUNCHER [COMMAND...]
+#
+# With commands, it lists only those and the settings.
 set -euo pipefail
 launcher=$(readlink -f "$1")
 work=$(mktemp -d)
@@ -21,7 +23,7 @@ describe() {
     done
 }
 
-{
+describe_all() {
     # The help lists commands at the start of a line, with commas between them.
     for command in $("$launcher" --help | sed -n -E 's/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' | tr -d , | tr ' ' '\n' | sort -u); do
         case $command in
@@ -31,6 +33,14 @@ describe() {
     done
     describe models compare
     describe rollout # since 0.4.0 the help lists it as rollouts
+}
+
+{
+    [ $# -gt 1 ] || describe_all
+    for command in "${@:2}"; do
+        # shellcheck disable=SC2086 # several words
+        describe $command
+    done
     echo 'no-such-setting = 1' > settings
     { "$launcher" up --config settings 2>&1 || true; } | sed -n 's/.*the settings are \[\(.*\)\].*/\1/p' | tr -d , | tr ' ' '\n' | sed 's/^/setting /'
 } | LC_ALL=C sort -u

@@ -46,7 +46,7 @@ programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openap
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
 # Runs $@ without the JVM's optimising compiler, which costs more than it saves in a minute.
-short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:TieredStopAtLevel=1" "$@"; }
+short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining" "$@"; }
 
 test_example_services() {
     ./trimtab services test examples/services/camera-network && ./trimtab services test examples/services/edge-app

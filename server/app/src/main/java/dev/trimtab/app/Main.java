@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.Breakdown;
 import dev.trimtab.core.runtime.StartException;
@@ -81,6 +82,7 @@ public final class Main {
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().name("trimtab-stop").unstarted(server::close));
         var _ = server.failure().thenAccept(reason -> Breakdown.end("the store has stopped", reason));
+        FirstAccounts.warning().ifPresent(Main::say);
         String rest = (config.tls().isPresent() ? "https://" : "http://")
                 + config.rest().inUrl(server.restPort());
         if (Main.class.getResource("/portal/index.html") != null) {

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  */
 public final class OldCiphertext {
     private static final int BLOCK_BYTES = 32;
+
+    /** The last three bytes of each id and of each block's start, which spare most lookups. */
+    private final BitSet filter = new BitSet();
 
     private final Set<Long> ids = new HashSet<>();
     private final Map<Long, byte[]> blocks = new HashMap<>();
@@ -43,6 +46,7 @@ public final class OldCiphertext {
                     bytes.get(at, block);
                     if (looksRandom(block)) {
                         blocks.put(bytes.getLong(at), block);
+                        filter.set(tail(bytes.getLong(at)));
                     }
                 }
             }
@@ -52,24 +56,35 @@ public final class OldCiphertext {
 
     public OldCiphertext addKey(String id) {
         ids.add(HexFormat.fromHexDigitsToLong(id));
+        filter.set(tail(HexFormat.fromHexDigitsToLong(id)));
         return this;
     }
 
+    private static int tail(long bytes) {
+        return (int) bytes & 0xffffff;
+    }
+
     private static boolean looksRandom(byte[] block) {
-        int[] values =
-                IntStream.range(0, block.length).map(at -> block[at]).distinct().toArray();
-        return values.length >= 28
-                && IntStream.of(values).filter(value -> value < 0).count() >= 10;
+        var values = new BitSet(256);
+        for (byte one : block) {
+            values.set(one & 0xff);
+        }
+        return values.cardinality() >= 28 && values.get(128, 256).cardinality() >= 10;
     }
 
     /** The files that have any of it. */
     public Set<String> in(Path folder) throws IOException {
         Set<String> found = new TreeSet<>();
         forEachFile(folder, (file, bytes) -> {
-            for (int at = 0; at + BLOCK_BYTES <= bytes.limit(); at++) {
-                long start = bytes.getLong(at);
-                byte[] block = start == 0 ? null : blocks.get(start);
-                if ((start != 0 && ids.contains(start))
+            byte[] all = bytes.array();
+            long start = 0;
+            for (int at = 1 - Long.BYTES; at + BLOCK_BYTES <= all.length; at++) {
+                start = (start << Byte.SIZE) | (all[at + Long.BYTES - 1] & 0xff);
+                if (start == 0 || at < 0 || !filter.get(tail(start))) {
+                    continue;
+                }
+                byte[] block = blocks.get(start);
+                if (ids.contains(start)
                         || (block != null && bytes.slice(at, BLOCK_BYTES).equals(ByteBuffer.wrap(block)))) {
                     found.add(folder.relativize(file).toString());
                     return;

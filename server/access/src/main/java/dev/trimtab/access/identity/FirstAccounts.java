@@ -30,4 +30,11 @@ public final class FirstAccounts {
         var admin = new Account("admin", "", Set.of(Account.ADMINISTRATOR), false, login);
         return accounts.beginStrict(admin) ? Optional.of(password) : Optional.empty();
     }
+
+    /** What the operator must be told at each start about how passwords are kept. */
+    public static Optional<String> warning() {
+        return Optional.of("warning: new passwords get weak hashes; the property " + PasswordHash.WEAK_FOR_TESTS
+                        + " is only for tests")
+                .filter(_ -> Boolean.getBoolean(PasswordHash.WEAK_FOR_TESTS));
+    }
 }

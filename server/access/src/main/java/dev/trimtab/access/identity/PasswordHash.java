@@ -1,6 +1,5 @@
 package dev.trimtab.access.identity;
 
-import org.slf4j.LoggerFactory;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -31,10 +30,7 @@ final class PasswordHash {
     private static final Pattern FORM = Pattern.compile(
             "\\$argon2id\\$v=19\\$m=([0-9]{1,7}),t=([0-9]{1,3}),p=([0-9]{1,2})\\$([A-Za-z0-9+/]{11,86})\\$([A-Za-z0-9+/]{22,86})");
 
-    static { if (Boolean.getBoolean(WEAK_FOR_TESTS)) {
- LoggerFactory.getLogger(PasswordHash.class).atWarn().addKeyValue("property", WEAK_FOR_TESTS).log("new passwords get weak hashes, which is only for tests"); } }
-
-private final int memoryKib;
+    private final int memoryKib;
     private final int iterations;
     private final int lanes;
     private final byte[] salt;

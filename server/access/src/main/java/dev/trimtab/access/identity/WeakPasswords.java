@@ -2,6 +2,7 @@ package dev.trimtab.access.identity;
 
 import com.nulabinc.zxcvbn.Strength;
 import com.nulabinc.zxcvbn.Zxcvbn;
+import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,10 +19,21 @@ record WeakPasswords(BooleanSupplier isRefused) {
     /** The library's time grows with the square of the length. */
     private static final int CHARACTERS_LOOKED_AT = 64;
 
+    /** Its word lists take some megabytes, and a tenth of a second to read. */
+    private static SoftReference<Zxcvbn> library = new SoftReference<>(null);
+
+    private static synchronized Zxcvbn library() {
+        Zxcvbn kept = library.get();
+        if (kept == null) {
+            kept = new Zxcvbn();
+            library = new SoftReference<>(kept);
+        }
+        return kept;
+    }
+
     /** A warning for a weak password that is taken. Throws {@link IllegalArgumentException} for one that is refused. */
     Optional<String> check(String user, String password) {
-        // Its word lists take some megabytes, so they are not kept.
-        Strength strength = new Zxcvbn()
+        Strength strength = library()
                 .measure(
                         password.substring(0, Math.min(password.length(), CHARACTERS_LOOKED_AT)),
                         List.of(user, "trimtab"));

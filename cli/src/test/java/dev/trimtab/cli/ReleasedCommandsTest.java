@@ -1,0 +1,64 @@
+package dev.trimtab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.cli.common.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** No command or option of a recorded release is gone. */
+class ReleasedCommandsTest {
+    private static final Path RELEASES =
+            Path.of(System.getProperty("trimtab.home"), "test/compatibility/src/test/resources/releases");
+
+    /** Other programs read their options. {@code test/compatibility/check.sh} asks those. */
+    private static final String OF_OTHER_PROGRAMS = "command (demo|sd-core|plugin-host|models? compare) -.*";
+
+    private final CommandLine root = Main.commandLine(Terminal.system());
+
+    @Test
+    void everyRecordedSpellingExists() throws IOException {
+        Set<String> recorded = new TreeSet<>();
+        try (var releases = Files.newDirectoryStream(RELEASES)) {
+            for (Path release : releases) {
+                recorded.addAll(Files.readAllLines(release.resolve("commands.txt")));
+            }
+        }
+        recorded.removeIf(line -> !line.startsWith("command ") || line.matches(OF_OTHER_PROGRAMS));
+        recorded.addAll(List.of("command get --gone", "command targets gone"));
+
+        assertThat(recorded)
+                .hasSizeGreaterThan(500)
+                .filteredOn(line -> !exists(line))
+                .containsExactly("command get --gone", "command targets gone");
+    }
+
+    private boolean exists(String line) {
+        CommandLine command = root;
+        for (String word : line.substring("command ".length()).split(" ", -1)) {
+            if (word.startsWith("-")) {
+                return hasOption(command, word);
+            }
+            command = command.getSubcommands().get(word);
+            if (command == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The recordings are made from the help. It joins short options, and names {@code --wait} among the exit codes. */
+    private static boolean hasOption(CommandLine command, String word) {
+        Set<String> options = command.getCommandSpec().optionsMap().keySet();
+        return word.startsWith("--")
+                ? options.contains(word)
+                        || (word.equals("--wait") && command.getUsageMessage().contains(word))
+                : word.chars().skip(1).allMatch(letter -> options.contains("-" + (char) letter));
+    }
+}
