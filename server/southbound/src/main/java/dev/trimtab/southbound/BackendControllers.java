@@ -1,10 +1,12 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
@@ -12,9 +14,12 @@ import dev.trimtab.southbound.driver.AdapterRecord;
 import dev.trimtab.southbound.state.StateReports;
 import dev.trimtab.southbound.state.TargetState;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -24,11 +29,17 @@ import org.jspecify.annotations.Nullable;
 final class BackendControllers {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final int STARTS_AT_ONCE = 50;
+    private static final Duration START_PAUSE = Duration.ofMillis(20);
+
     private final Targets targets;
     private final StateReports reports;
     private final Map<TargetId, Running> running = new ConcurrentHashMap<>();
     private volatile BackendController.@Nullable Shared shared;
     private volatile boolean closed;
+
+    /** The targets whose controllers have no threads yet. Guarded by this. */
+    private final SequencedSet<TargetId> unstarted = new LinkedHashSet<>();
 
     /** The controllers of one target's backends. */
     private record Running(
@@ -48,14 +59,36 @@ final class BackendControllers {
         this.reports = reports;
     }
 
-    void start(BackendController.Shared services) {
+    /** Returns the controller that starts their threads, a few at a time, so that a new leader takes writes meanwhile. */
+    Controller start(BackendController.Shared services) {
         shared = services;
         targets.onSettings(this::follow);
-        configured().forEach(this::follow);
+        configured().forEach(this::prepare);
+        return Periodic.onLeader("backend-starts", START_PAUSE, this::startSome)
+                .startingNow()
+                .idleWhile(this::areAllStarted, Periodic.NO_SIGNALS);
     }
 
-    /** A target's controllers. Waits while they are being restarted. */
+    private synchronized void startSome() {
+        unstarted.stream().limit(STARTS_AT_ONCE).toList().forEach(this::startThreads);
+    }
+
+    private synchronized boolean areAllStarted() {
+        return unstarted.isEmpty();
+    }
+
+    private synchronized void startThreads(TargetId target) {
+        Running present = running.get(target);
+        if (unstarted.remove(target) && present != null) {
+            present.backends()
+                    .forEach(backend -> present.threads()
+                            .add(Objects.requireNonNull(shared).supervisor().start(backend)));
+        }
+    }
+
+    /** A target's controllers, which start now if they have not yet. Waits while they are being restarted. */
     synchronized List<BackendController> of(TargetId target) {
+        startThreads(target);
         return peek(target);
     }
 
@@ -73,6 +106,11 @@ final class BackendControllers {
 
     /** Starts, ends or restarts a target's controllers to match its settings. */
     private synchronized void follow(TargetId target) {
+        prepare(target);
+        startThreads(target);
+    }
+
+    private synchronized void prepare(TargetId target) {
         BackendController.Shared services = Objects.requireNonNull(shared);
         TargetSettings wanted = targets.settings(target).orElse(null);
         Running present = running.get(target);
@@ -103,12 +141,8 @@ final class BackendControllers {
                     .toList();
             running.put(
                     target,
-                    new Running(
-                            wanted,
-                            secretsLeftOut(wanted),
-                            state,
-                            backends,
-                            backends.stream().map(services.supervisor()::start).toList()));
+                    new Running(wanted, secretsLeftOut(wanted), state, backends, new ArrayList<>(backends.size())));
+            unstarted.add(target);
         }
     }
 
@@ -137,11 +171,13 @@ final class BackendControllers {
     }
 
     /** Wakes the reconcilers that save a device's changes once they are final. */
-void saveIfDue(TargetId target) {
- of(target).stream().filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER).forEach(backend -> backend.backlog().signal());
-}
+    void saveIfDue(TargetId target) {
+        of(target).stream()
+                .filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER)
+                .forEach(backend -> backend.backlog().signal());
+    }
 
-synchronized void add(Change change) {
+    synchronized void add(Change change) {
         if (change.tree() == Change.Tree.INTENDED) {
             of(change.target()).forEach(backend -> backend.add(change));
             if (change.target().equals(TargetId.SYSTEM)) {

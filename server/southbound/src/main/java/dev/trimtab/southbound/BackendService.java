@@ -37,7 +37,6 @@ import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
-import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;

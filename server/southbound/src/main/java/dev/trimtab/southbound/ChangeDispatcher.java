@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Adds each committed change to the backlogs of its target's backends. */
 final class ChangeDispatcher implements Controller {
-    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofSeconds(30);
 
     private final Targets targets;
     private final BackendControllers controllers;

@@ -16,6 +16,7 @@ import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Selector;
@@ -184,7 +185,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 Optional.empty(),
                 List.of()));
         transactions.avoid(holds);
-transactions.confirmedCommits().onDecision(controllers::saveIfDue);
+        transactions.confirmedCommits().onDecision(controllers::saveIfDue);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
         // Before any reconciler reads a tree, so that none misses a change.
@@ -200,7 +201,7 @@ transactions.confirmedCommits().onDecision(controllers::saveIfDue);
                         Map.of(source.target(), present),
                         false)
                 .withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
-        controllers.start(new BackendController.Shared(
+        Controller starts = controllers.start(new BackendController.Shared(
                 store,
                 targets,
                 connector,
@@ -225,6 +226,7 @@ transactions.confirmedCommits().onDecision(controllers::saveIfDue);
                 transactions::commit,
                 observer,
                 new ClaimIndex(transactions)::of));
+        shared.push(supervisor.start(starts));
     }
 
     /** The configurations of which backends may hold something. Known when the transaction service has started. */

@@ -112,6 +112,9 @@ public final class BenchMain {
         if (isAsked(names, "capacity.")) {
             new CapacityBench(folder).run(show);
         }
+        if (isAsked(names, "start.")) {
+            new StartBench(folder).run(show);
+        }
         if (isAsked(names, "fleet.")) {
             new FleetBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -119,7 +119,7 @@ final class FleetBench {
         }
     }
 
-    private static double idlePercent(ServerProcess server) {
+    static double idlePercent(ServerProcess server) {
         Duration before = server.processorTime();
         long start = System.nanoTime();
         await(() -> secondsSince(start) >= IDLE.toSeconds());

@@ -66,11 +66,11 @@ final class Processes {
 
     /** The command of users, with its options and its trained cache. Its server needs {@link #addFlatModel}. */
     static List<String> up() {
-        return List.of(
-                "env",
-                "TRIMTAB_JAVA_OPTIONS=-Xmx4g " + CostMeter.ON_LOOPBACK,
-                home().resolve("trimtab").toString(),
-                "up");
+        return up(home().resolve("trimtab"));
+    }
+
+    static List<String> up(Path launcher) {
+        return List.of("env", "TRIMTAB_JAVA_OPTIONS=-Xmx4g " + CostMeter.ON_LOOPBACK, launcher.toString(), "up");
     }
 
     static void addFlatModel(ServerProcess server) {

@@ -102,12 +102,14 @@ final class TelemetryBench {
         long start = System.nanoTime();
         Span span = instruments.tracing().call("gnmi.gNMI/Set", _ -> null);
         try (Scope _ = span.makeCurrent()) {
+            var traced = instruments.tracing().command();
             var stopwatch = new Stopwatch();
             stopwatch.authorized();
             stopwatch.begun();
             stopwatch.validated();
             List<Stopwatch.Stage> stages = stopwatch.stages();
-            instruments.tracing().answered(stages, transaction, false);
+            traced.committed(transaction);
+            traced.answered(stages, transaction, null);
             instruments.metrics().answered(stages, transaction, null);
         }
         instruments.metrics().call("gnmi", "gnmi.gNMI/Set", "OK", System.nanoTime() - start);

@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.LoopThread;
 import dev.trimtab.connections.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class ClusterWorker {
     private final LifecycleSettings settings;
     private final ClusterState state;
     private final LastSeenWriter lastSeen;
-    private final Loop loop;
+    private final LoopThread loop;
     private final Map<String, Deployer> deployers = new HashMap<>();
 
     /** Null after the cluster has left the configuration. */
@@ -56,11 +57,11 @@ final class ClusterWorker {
         this.settings = shared.settings();
         this.state = new ClusterState(name, last);
         this.lastSeen = new LastSeenWriter(name, shared.storage(), last);
-        this.loop =
-                new Loop("cluster-" + name, this::pass, () -> deployers.values().forEach(Deployer::close));
+        this.loop = new LoopThread(
+                "cluster-" + name, this::pass, () -> deployers.values().forEach(Deployer::close));
     }
 
-    /** Reports the new wanted versions at once; {@link Loop#wake} begins the work. */
+    /** Reports the new wanted versions at once; {@link LoopThread#wake} begins the work. */
     synchronized void assign(@Nullable ClusterPlan next) {
         if (plan != null && (next == null || !plan.destination().equals(next.destination()))) {
             state.forgetObservation();
@@ -79,7 +80,7 @@ final class ClusterWorker {
         return plan == null ? List.of() : state.drift(plan);
     }
 
-    Loop loop() {
+    LoopThread loop() {
         return loop;
     }
 

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.LoopThread;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
@@ -40,7 +41,7 @@ final class ConfigRepo {
             "This file keeps the folder in Git. Flux does not uninstall the releases of a folder that is gone.\n";
 
     private final Shared shared;
-    private final Loop loop;
+    private final LoopThread loop;
     private final Deque<Commit> waiting = new ArrayDeque<>();
     private final Map<String, List<ReleaseSpec>> pushed = new HashMap<>();
     private final Map<String, Set<String>> others = new HashMap<>();
@@ -67,7 +68,7 @@ final class ConfigRepo {
         this.repo = Objects.requireNonNull(destination.repo());
         this.place = destination.place();
         this.shared = shared;
-        this.loop = new Loop("config-repo-" + repo.name(), this::pass, this::disconnect);
+        this.loop = new LoopThread("config-repo-" + repo.name(), this::pass, this::disconnect);
     }
 
     /** Takes a new URL, branch or login. Files at the old address stay there. */

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.LoopThread;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.adapter.kubernetes.KubeSession;
@@ -36,7 +37,7 @@ final class FleetManager {
     private final Shared shared;
     private final KubeSession session;
     private final Semaphore passes = new Semaphore(PASSES_AT_ONCE, true);
-    private final Loop loop;
+    private final LoopThread loop;
     /** Each cluster with the time at which its agent counts as offline. */
     private final Map<String, Instant> clusters = new ConcurrentHashMap<>();
 
@@ -61,7 +62,7 @@ final class FleetManager {
         this.workspace = Objects.requireNonNull(destination.fleet());
         this.shared = shared;
         this.session = new KubeSession(shared.access());
-        this.loop = new Loop("fleet-" + workspace.manager(), this::pass, session::close);
+        this.loop = new LoopThread("fleet-" + workspace.manager(), this::pass, session::close);
     }
 
     String namespace() {

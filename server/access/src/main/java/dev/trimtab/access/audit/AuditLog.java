@@ -29,10 +29,10 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes events to disk, and finds them again. Thread-safe.
  *
- * <p>Whoever records an event only puts it into a queue, which is written ten times a second, without waiting for the disk. If too many
+ * <p>Whoever records an event only puts it into a queue, which is written within a tenth of a second, without waiting for the disk. If too many
  * wait, the one who adds another waits until all are written. What a kill takes of the queue is made good from the transactions, see {@link #follow}; what an
  * administrator does is no transaction, and is written at once.
  */
@@ -66,8 +66,9 @@ public final class AuditLog implements Audit, AutoCloseable {
     private final InstantSource clock;
     private final Queue<Noted> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("trimtab-audit").factory());
+    private final AtomicBoolean isWriteDue = new AtomicBoolean();
+    private final ScheduledThreadPoolExecutor writer = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("trimtab-audit").factory());
 
     private @Nullable ConfigStore store;
     private volatile @Nullable AuditCopier copier;
@@ -118,20 +119,30 @@ public final class AuditLog implements Audit, AutoCloseable {
         this.refusals = new RefusalBudget(settings.refusalBytesADay());
         this.authorizer = authorizer;
         this.clock = clock;
+        writer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     /** Goes on with the record in a folder, which is made if there is none. */
     public static AuditLog open(
             java.nio.file.Path folder, AuditSettings settings, Authorizer authorizer, InstantSource clock)
             throws IOException {
-        var audit = new AuditLog(folder, settings, authorizer, clock);
-        audit.every(PAUSE, audit::write);
-        return audit;
+        return new AuditLog(folder, settings, authorizer, clock);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
-    private void every(Duration pause, Runnable work) {
-        writer.scheduleWithFixedDelay(work, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+    private void writeSoon() {
+        if (!isWriteDue.get() && isWriteDue.compareAndSet(false, true)) {
+            try {
+                var _ = writer.schedule(
+                        () -> {
+                            isWriteDue.set(false);
+                            write();
+                        },
+                        PAUSE.toMillis(),
+                        TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException _) {
+                // The log is closed.
+            }
+        }
     }
 
     /** Adds an event for each transaction that has none. Called once, before anything is committed. */
@@ -248,7 +259,8 @@ public final class AuditLog implements Audit, AutoCloseable {
     public List<Controller> controllers() {
         return List.of(
                 Periodic.onEveryNode("audit-recovery", COMPLETED_EVERY, this::complete),
-                Periodic.onEveryNode("audit-take-over", TAKE_OVER_RETRY, this::takeOver),
+                Periodic.onEveryNode("audit-take-over", TAKE_OVER_RETRY, this::takeOver)
+                        .idleWhile(() -> hasTakenOver, Periodic.NO_SIGNALS),
                 Periodic.onEveryNode("audit-old-copies", SUMMARY_EVERY, this::deleteOldCopies),
                 Periodic.onEveryNode("audit-summary", SUMMARY_EVERY, this::writeAll));
     }
@@ -318,6 +330,8 @@ public final class AuditLog implements Audit, AutoCloseable {
         boolean isUrgent = event.action() == AuditEvent.Action.ADMINISTER && event.outcome() == AuditEvent.Outcome.DONE;
         if (count.incrementAndGet() > WAITING_MAX || isUrgent) {
             onWriter(this::write);
+        } else {
+            writeSoon();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.core.candidate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** When a command passed the stages of its commit, in {@link System#nanoTime}. A stage that it has not reached is left out. */
 public final class Stopwatch {
@@ -11,6 +12,16 @@ public final class Stopwatch {
     private volatile long authorized = NEVER;
     private volatile long begun = NEVER;
     private volatile long validated = NEVER;
+    private final LongConsumer onCommit;
+
+    public Stopwatch() {
+        this(_ -> {});
+    }
+
+    /** @param onCommit gets the index of the transaction before any reader sees it */
+    public Stopwatch(LongConsumer onCommit) {
+        this.onCommit = onCommit;
+    }
 
     /** One of {@code authorize}, {@code queue}, {@code validate} and {@code commit}. */
     public record Stage(String name, long start, long end) {}
@@ -30,6 +41,10 @@ public final class Stopwatch {
     /** Its candidate is valid and waits for the log. */
     public void validated() {
         validated = System.nanoTime();
+    }
+
+    public void committed(long transaction) {
+        onCommit.accept(transaction);
     }
 
     /** The stages up to now. */

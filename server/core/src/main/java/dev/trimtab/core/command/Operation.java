@@ -41,9 +41,11 @@ public sealed interface Operation {
 
     /** Makes the node exactly {@code value}: what the value leaves out is removed or falls back to its default. */
     record Replace(TargetId target, Path path, Value value) implements Operation {
- /** With a value in the JSON of RFC 7951. */
- public static Operation ofJson(TargetId target, Path path, String json) {
- return new Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)); } }
+        /** With a value in the JSON of RFC 7951. */
+        public static Operation ofJson(TargetId target, Path path, String json) {
+            return new Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
+        }
+    }
 
     /** Merges {@code value} into the node; what the value leaves out stays. */
     record Update(TargetId target, Path path, Value value) implements Operation {}

@@ -118,6 +118,11 @@ final class Checkpoints {
         }
     }
 
+    /** Whether none is being written, or has to be replaced now. */
+    boolean isSettled() {
+        return next != Long.MAX_VALUE && !mustReplace();
+    }
+
     /** Whether the saved ones have erased secrets or an older data key, and one without them can be written now. */
     private boolean mustReplace() {
         boolean mayRetry = System.nanoTime() - begun > RETRY.toNanos();

@@ -72,15 +72,17 @@ final class CommandQueue {
         return take(Integer.MAX_VALUE, _ -> true);
     }
 
-    /** Waits for a command or a {@link #wakeUp} since the last wait, or until the time is over. */
-    void await(Duration longest) throws InterruptedException {
+    /** Waits for a command or a {@link #wakeUp} since the last wait, and returns false if the time is over first. */
+    boolean await(Duration longest) throws InterruptedException {
         lock.lock();
         try {
             long left = longest.toNanos();
             while (!hasNews && left > 0) {
                 left = woken.awaitNanos(left);
             }
+            boolean wasWoken = hasNews;
             hasNews = false;
+            return wasWoken;
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.connections.Loop;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.log.Breakdown;
@@ -7,9 +8,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,14 +17,14 @@ public final class CommitThread implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CommitThread.class);
     private static final Failure STOPPED = new Failure.Unavailable("the server", Duration.ofSeconds(5));
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
-    private static final long EXPIRY_MILLIS = 100;
+    private static final Duration EXPIRY_POLL = Duration.ofMillis(100);
 
     private final Committer committer;
     private final Duration timeout;
     private final CommandQueue queue;
     private final Thread thread;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("trimtab-commit-timeouts").factory());
+    private final Loop timeouts = new Loop();
+    private final AtomicInteger callers = new AtomicInteger();
     private volatile boolean closed;
     private volatile boolean isLate;
 
@@ -39,7 +38,13 @@ public final class CommitThread implements AutoCloseable {
     /** Begins to take commands; called once. */
     public void start() {
         thread.start();
-        var _ = timer.scheduleWithFixedDelay(this::expire, EXPIRY_MILLIS, EXPIRY_MILLIS, TimeUnit.MILLISECONDS);
+        Thread.ofPlatform().daemon().name("trimtab-commit-timeouts").start(() -> {
+            try {
+                timeouts.run(this::expire);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /**
@@ -55,10 +60,14 @@ public final class CommitThread implements AutoCloseable {
         if (closed && !thread.isAlive() && queue.remove(pending)) {
             throw STOPPED.asException(); // it came after the last look at the queue
         }
+        callers.incrementAndGet();
+        timeouts.wake();
         try {
             return pending.result().join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof FailureException failure ? failure : new Failure.Internal(e).asException();
+        } finally {
+            callers.decrementAndGet();
         }
     }
 
@@ -66,10 +75,11 @@ public final class CommitThread implements AutoCloseable {
      * Gives up the commands that still wait in the queue at their timeout; one that is being built or written is answered. A timed wait of each
      * caller would wake the timer thread twice for each command.
      */
-    private void expire() {
+    private Loop.Pause expire() {
         long now = System.nanoTime();
         queue.take(Integer.MAX_VALUE, pending -> now - pending.queuedAt() > timeout.toNanos())
                 .forEach(PendingCommand::giveUp);
+        return Loop.Pause.polling(EXPIRY_POLL, callers.get() == 0);
     }
 
     private void run() {
@@ -91,12 +101,13 @@ public final class CommitThread implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        queue.wakeUp();
         try {
             isLate = thread.isAlive() && !thread.join(CLOSE_MAX); // it never began where the start failed
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        timer.shutdownNow();
+        timeouts.stop();
         for (PendingCommand late : queue.takeAll()) {
             late.result().completeExceptionally(STOPPED.asException());
         }

@@ -51,8 +51,11 @@ import java.util.function.Supplier;
 public final class Committer {
     /** How long everybody waits for a further slow command, after the first. */
     private static final Duration PATIENCE_MIN = Duration.ofMillis(2);
-    /** How soon it sees what nobody wakes it for: a caller that has left, a transaction of another node, a stop. */
+    /** How soon it sees what nobody wakes it for: a caller that has left, a loaded model, a saved checkpoint. */
     private static final Duration POLL = Duration.ofMillis(20);
+
+    /** How soon an idle one sees that a checkpoint needs a new key, or a retry. */
+    private static final Duration IDLE_POLL = Duration.ofSeconds(1);
 
     /** Replaying one transaction takes less, even if it adds a large model. */
     private static final Duration STALL_MAX = Duration.ofSeconds(30);
@@ -200,7 +203,9 @@ public final class Committer {
     private State collect() throws InterruptedException {
         if (!isBusy()) {
             log.followNews();
-            queue.await(POLL);
+            if (!queue.await(POLL)) {
+                awaitNews();
+            }
             return state;
         }
         catchUp();
@@ -218,6 +223,15 @@ public final class Committer {
         }
         writer.whenBatchIsWritten(batch.builder()::wakeUp);
         return build(batch, commands);
+    }
+
+    /** It watches the store only after a quiet moment, so that a busy follower replays in batches. */
+    private void awaitNews() throws InterruptedException {
+        try (var _ = store.watch(queue::wakeUp)) {
+            if (log.isSettled()) {
+                queue.await(IDLE_POLL);
+            }
+        }
     }
 
     private void catchUp() {

@@ -197,6 +197,7 @@ final class LogFollower {
                     isExpected = false;
                     trees.applyTransaction(() -> replay(TransactionCodec.decode(committed), committed.id()));
                 } else {
+                    own.pending().stopwatch().committed(committed.index());
                     trees.applyTransaction(
                             () -> publish(own.candidate(), own.transaction().at(committed.index())));
                 }
@@ -218,6 +219,11 @@ final class LogFollower {
         } else {
             settle();
         }
+    }
+
+    /** Whether {@link #followNews} has nothing to do until the store changes. */
+    boolean isSettled() {
+        return store.lastIndex() <= looked && !models.isLoading() && (checkpoints == null || checkpoints.isSettled());
     }
 
     /** Shows the targets whose models are loaded by now, and saves a checkpoint if one is due. */

@@ -193,4 +193,8 @@ final class ModelReplay {
     void end() {
         List.copyOf(loading.keySet()).forEach(this::cancel);
     }
+
+    boolean isLoading() {
+        return loading.values().stream().anyMatch(one -> !one.hasFailed);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.feed;
 
+import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView.OperationalSnapshot;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetLabels;
@@ -12,6 +13,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -45,10 +48,14 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  * reports its operational state.
  */
 public final class Targets {
+    private static final Path ENTRIES = Path.parse("/system/targets");
+
     private final Map<TargetId, TargetView> views = new ConcurrentHashMap<>();
 
-    /** The keys of {@code views} in their order, since {@link #all} is called several times a second. */
+    /** The keys of {@code views} in their order, and the same by the names of their models. */
     private final Set<TargetId> names = new ConcurrentSkipListSet<>();
+
+    private final Map<String, Set<TargetId>> byModel = new ConcurrentHashMap<>();
 
     private final Map<TargetId, TargetSettings> settings = new ConcurrentHashMap<>();
     private final Map<TargetId, DataTree> operational = new HashMap<>();
@@ -59,6 +66,7 @@ public final class Targets {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong published = new AtomicLong();
     private final ChangeFeed feed;
+    private final TargetChanges changes = new TargetChanges();
     private final Object writers = new Object();
 
     /** @param feed gets every change, in the order in which the views change */
@@ -83,6 +91,10 @@ public final class Targets {
 
     private static long bytes(@Nullable TargetView view) {
         return view == null ? 0 : view.snapshot().bytes();
+    }
+
+    public TargetChanges changes() {
+        return changes;
     }
 
     public ChangeFeed feed() {
@@ -129,10 +141,12 @@ public final class Targets {
     public void beginLoading(TargetId target) {
         loading.add(target);
         bytes.addAndGet(-bytes(views.remove(target)));
+        changes.add(target, Aspect.CONFIGURATION);
     }
 
     public void endLoading(TargetId target) {
         loading.remove(target);
+        changes.add(target, Aspect.CONFIGURATION);
         if (views.containsKey(target) && settings.containsKey(target)) {
             listeners.forEach(listener -> listener.accept(target));
         }
@@ -177,7 +191,18 @@ public final class Targets {
 
     /** In the order of their names; {@code system} is one of them, those that are {@link #loading} are not. */
     public List<TargetView> all() {
-        return names.stream()
+        return views(names);
+    }
+
+    /** Those of {@link #all} that have any version of a model. */
+    public List<TargetView> ofModel(String name) {
+        return views(byModel.getOrDefault(name, Set.of())).stream()
+                .filter(view -> view.model().id().name().equals(name))
+                .toList();
+    }
+
+    private List<TargetView> views(Set<TargetId> targets) {
+        return targets.stream()
                 .filter(target -> !loading.contains(target))
                 .map(views::get)
                 .filter(Objects::nonNull)
@@ -215,6 +240,8 @@ public final class Targets {
             }
             if (before == null || !before.model().equals(snapshot.model())) {
                 operational.remove(snapshot.target());
+                byModel.computeIfAbsent(snapshot.model().id().name(), _ -> new ConcurrentSkipListSet<>())
+                        .add(snapshot.target());
             }
             TargetView view =
                     views.merge(snapshot.target(), TargetView.of(snapshot), (present, _) -> present.with(snapshot));
@@ -233,6 +260,7 @@ public final class Targets {
                                 held(view)));
             }
         }
+        changes.add(snapshot.target(), Aspect.CONFIGURATION);
     }
 
     /** The part of a view that the feed keeps. It lacks reported state, of which the feed would keep many versions alive. */
@@ -269,6 +297,7 @@ public final class Targets {
             views.computeIfPresent(target, (_, view) -> view.model().equals(model) ? view.reporting(reported) : view);
             return all.isEmpty() ? null : all;
         });
+        changes.add(target, Aspect.STATE);
     }
 
     /** Whether something is shown of a target now, by a backend or by dials. */
@@ -307,7 +336,25 @@ public final class Targets {
             feed.publish(
                     TreeFootprint.heapBytes(candidate),
                     sequence -> new Change(sequence, target, Change.Tree.OPERATIONAL, 0, time, changed, before, view));
+            changes.add(target, Aspect.STATE);
+            if (target.equals(TargetId.SYSTEM)) {
+                changed.stream()
+                        .flatMap(edit -> withStatusAt(edit.path()))
+                        .distinct()
+                        .forEach(one -> changes.add(one, Aspect.STATUS));
+            }
         }
+    }
+
+    private Stream<TargetId> withStatusAt(Path path) {
+        if (!ENTRIES.contains(path) && !path.contains(ENTRIES)) {
+            return Stream.empty();
+        }
+        int depth = ENTRIES.elements().size();
+        String name = path.elements().size() > depth
+                ? path.elements().get(depth).keys().get("name")
+                : null;
+        return name == null ? names.stream() : Stream.of(new TargetId(name));
     }
 
     private static DataTreeCandidate apply(TargetView view, DataTree tree, List<Edit> edits) {
@@ -327,6 +374,7 @@ public final class Targets {
 
     public void configure(TargetSettings target) {
         @Nullable TargetSettings before = settings.put(target.target(), target);
+        changes.add(target.target(), Aspect.CONFIGURATION);
         if (!target.equals(before) && !loading.contains(target.target())) {
             listeners.forEach(listener -> listener.accept(target.target()));
         }
@@ -338,6 +386,7 @@ public final class Targets {
      */
     public void letGo(TargetId target) {
         settings.remove(target);
+        changes.add(target, Aspect.CONFIGURATION);
         listeners.forEach(listener -> listener.accept(target));
     }
 
@@ -346,6 +395,7 @@ public final class Targets {
             bytes.addAndGet(-bytes(views.remove(target)));
             operational.remove(target);
             names.remove(target);
+            byModel.values().forEach(some -> some.remove(target));
         }
         letGo(target);
     }

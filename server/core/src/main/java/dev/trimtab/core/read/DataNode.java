@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
@@ -83,5 +84,15 @@ public record DataNode(@Nullable NormalizedNode node) {
     public long number(String leaf) {
         NormalizedNode child = child(node, leaf);
         return child == null ? 0 : ((Number) child.body()).longValue();
+    }
+
+    /** One entry of a list with a single key of the type string. It reads no other entry. */
+    public DataNode entry(String list, String key, String value) {
+        if (!(child(node, list) instanceof MapNode entries)) {
+            return MISSING;
+        }
+        QName name = entries.name().getNodeType();
+        return new DataNode(entries.childByArg(
+                YangInstanceIdentifier.NodeIdentifierWithPredicates.of(name, QName.create(name, key), value)));
     }
 }

@@ -1,12 +1,9 @@
 package dev.trimtab.core.transaction;
 
-import com.google.common.collect.Sets;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Control.Kind;
 import dev.trimtab.core.authz.Action;
@@ -45,7 +42,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -76,7 +76,7 @@ public final class ConfirmedCommits {
     private final Audit audit;
     private final InstantSource clock;
     private final CommitLocks locks;
-private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
 
     /** By the version of the commit's record. */
     private final Map<Long, Retry> retries = new ConcurrentHashMap<>();
@@ -100,13 +100,18 @@ private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
     }
 
     /** Calls {@code listener} with each target of a commit that was confirmed, extended or undone. It must return quickly. */
-public void onDecision(Consumer<TargetId> listener) { listeners.add(listener); }
+    public void onDecision(Consumer<TargetId> listener) {
+        listeners.add(listener);
+    }
 
-private void decided(Stored stored) {
- Sets.union(Set.copyOf(stored.commit().locked()), stored.commit().unlocked().keySet()).forEach(target -> listeners.forEach(listener -> listener.accept(target)));
-}
+    private void decided(Stored stored) {
+        Sets.union(
+                        Set.copyOf(stored.commit().locked()),
+                        stored.commit().unlocked().keySet())
+                .forEach(target -> listeners.forEach(listener -> listener.accept(target)));
+    }
 
-CommitLocks locks() {
+    CommitLocks locks() {
         return locks;
     }
 
@@ -121,7 +126,13 @@ CommitLocks locks() {
 
     /** Undoes each commit at its deadline, and at once if that has passed while no node was leading. */
     public Controller timer() {
-        return Periodic.onLeader("rollback-timer", POLL, this::undoOverdue).startingNow();
+        RefusalUndos refusals = transactions.rollbacks().refusals();
+        return Periodic.onLeader("rollback-timer", POLL, this::undoOverdue)
+                .startingNow()
+                .idleWhile(() -> CommitRecord.all(store).isEmpty() && !refusals.hasRetries(), wake -> {
+                    refusals.onFailure(wake);
+                    return store.watch(wake)::close;
+                });
     }
 
     /** Those of which the principal may see a target, the nearest deadline first. */
@@ -207,7 +218,10 @@ CommitLocks locks() {
     void undone(long index) {
         CommitRecord.failed(store).stream()
                 .filter(stored -> requireNonNull(stored.commit().failed()).transaction() == index)
-                .forEach(stored -> { store.change(stored.removal(store)); decided(stored); });
+                .forEach(stored -> {
+                    store.change(stored.removal(store));
+                    decided(stored);
+                });
     }
 
     /** Refuses with {@code FailedPrecondition} while a commit locks a target that the principal may see. */
@@ -297,7 +311,7 @@ CommitLocks locks() {
                 requireUndoFails(stored);
             } else if (store.change(changes.apply(stored))) {
                 decided(stored);
-note(principal, kind, stored.commit(), Outcome.DONE);
+                note(principal, kind, stored.commit(), Outcome.DONE);
                 return;
             }
         }
@@ -524,7 +538,7 @@ note(principal, kind, stored.commit(), Outcome.DONE);
                 throw new RecordChangedException(stored.row().record().key());
             }
             decided(stored);
-return new CommitResult(0, clock.instant(), Map.of());
+            return new CommitResult(0, clock.instant(), Map.of());
         }
         transactions.awaitLog();
         try {
@@ -534,7 +548,7 @@ return new CommitResult(0, clock.instant(), Map.of());
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(command.with(removal));
             decided(stored);
-Rollback.noteUndone(transaction.index(), result, store);
+            Rollback.noteUndone(transaction.index(), result, store);
             return result;
         } catch (FailureException e) {
             boolean isSame = CommitRecord.commits(store)

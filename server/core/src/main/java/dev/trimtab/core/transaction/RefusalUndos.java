@@ -52,6 +52,8 @@ final class RefusalUndos {
         }
     }
 
+    private volatile Runnable onFailure = () -> {};
+
     RefusalUndos(TransactionService transactions, ConfigStore store, Authorizer authorizer) {
         this.transactions = transactions;
         this.store = store;
@@ -67,6 +69,7 @@ final class RefusalUndos {
                     attempt(author, refusal.index()).index());
         } catch (FailureException e) {
             failed.put(refusal.index(), new Failed(author, refusal, e, 1, System.nanoTime(), false));
+            onFailure.run();
             return new Failure.Refused(
                     refusal.target(),
                     refusal.index(),
@@ -146,5 +149,14 @@ final class RefusalUndos {
                         refusal.index(),
                         Ascii.truncate(reason(one.author(), one.cause()), REASON_MAX, "..."),
                         PendingCommit.Cause.REFUSAL));
+    }
+
+    /** Has {@code wake} called when there is something new to {@link #retry}. */
+    void onFailure(Runnable wake) {
+        onFailure = wake;
+    }
+
+    boolean hasRetries() {
+        return !failed.isEmpty();
     }
 }

@@ -261,25 +261,31 @@ public final class TransactionService implements AutoCloseable {
     }
 
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
-        var stopwatch = new Stopwatch();
+        List<CommitObserver.Observation> observations =
+                observers.stream().map(CommitObserver::begin).toList();
+        var stopwatch = new Stopwatch(index -> observations.forEach(one -> one.committed(index)));
         long shown = shown();
         try {
             Command allowed = rights.orProposal(command);
             CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
-            answered(stopwatch, result.index() > shown ? result.index() : 0, null);
+            answered(observations, stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
             return withVisibleEffects(command, effects.withHolds(command, result));
         } catch (FailureException refusal) {
-            answered(stopwatch, 0, refusal.failure());
+            answered(observations, stopwatch, 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));
             throw failures.of(command, refusal);
         }
     }
 
-    private void answered(Stopwatch stopwatch, long transaction, @Nullable Failure failure) {
-        observers.forEach(observer -> observer.answered(stopwatch.stages(), transaction, failure));
+    private static void answered(
+            List<CommitObserver.Observation> observations,
+            Stopwatch stopwatch,
+            long transaction,
+            @Nullable Failure failure) {
+        observations.forEach(one -> one.answered(stopwatch.stages(), transaction, failure));
     }
 
     private CommitResult withVisibleEffects(Command command, CommitResult result) {

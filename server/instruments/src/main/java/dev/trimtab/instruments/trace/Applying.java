@@ -40,7 +40,6 @@ public final class Applying implements ApplyObserver.Attempt {
 
     private static final int REQUESTS_MAX = 64;
     private static final int TRANSACTIONS_MAX = 256;
-    private static final Duration CALLER_WAIT = Duration.ofMillis(20);
 
     private final Tracing tracing;
     private final BackendId backend;
@@ -60,7 +59,7 @@ public final class Applying implements ApplyObserver.Attempt {
                 .toList();
         SpanContext parent = timelines.isEmpty()
                 ? SpanContext.getInvalid()
-                : timelines.getLast().awaitTrace(CALLER_WAIT);
+                : timelines.getLast().trace();
         this.start = Instant.now();
         this.span = tracing.begin(parent, "apply", start, backend);
         this.scope = Context.root().with(span).with(CURRENT, this).makeCurrent();

@@ -1,11 +1,8 @@
 package dev.trimtab.instruments.trace;
 
 import io.opentelemetry.api.trace.SpanContext;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** The stages of one transaction, from the request to its backends. Thread-safe. */
 final class Timeline {
@@ -15,7 +12,7 @@ final class Timeline {
 
     private final long transaction;
     private final List<Stage> stages = new ArrayList<>();
-    private final CountDownLatch answered = new CountDownLatch(1);
+
     private volatile SpanContext trace = SpanContext.getInvalid();
 
     Timeline(long transaction) {
@@ -26,12 +23,10 @@ final class Timeline {
         return transaction;
     }
 
-    /** Of two requests with one idempotency key, the first counts. */
-    synchronized void committed(SpanContext call, List<Stage> ofCommit) {
-        if (!trace.isValid()) {
+    /** Of two requests with one idempotency key, the one that has committed counts. */
+    synchronized void answered(SpanContext call, List<Stage> ofCommit) {
+        if (trace.equals(call)) {
             stages.addAll(0, ofCommit);
-            trace = call;
-            answered.countDown();
         }
     }
 
@@ -51,18 +46,7 @@ final class Timeline {
         return trace;
     }
 
-    /**
-     * A reconciler sees a transaction a moment before its caller does, who knows the trace. Nobody comes for one from before a
-     * restart, so this waits once only.
-     */
-    SpanContext awaitTrace(Duration longest) {
-        try {
-            if (!answered.await(longest.toNanos(), TimeUnit.NANOSECONDS)) {
-                answered.countDown();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return trace;
+    void trace(SpanContext call) {
+        trace = call;
     }
 }

@@ -3,7 +3,6 @@ package dev.trimtab.instruments.trace;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
-import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.transaction.CommitObserver;
@@ -24,7 +23,6 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -33,12 +31,10 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The traces of one process. Without an endpoint nothing is recorded or sent, but calls still have trace ids. Thread-safe. See ADR 64. */
 public final class Tracing implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Tracing.class);
+
     private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
@@ -120,25 +116,9 @@ public final class Tracing implements AutoCloseable {
                 .startSpan();
     }
 
-    /** Notes the stages of a command below the call that this thread answers; see {@link CommitObserver}. */
-    public void answered(List<Stopwatch.Stage> measured, long transaction, boolean hasFailed) {
-        Instant now = Instant.now();
-        long nanos = System.nanoTime();
-        List<Stage> stages = new ArrayList<>(measured.size());
-        for (Stopwatch.Stage one : measured) {
-            Duration took = Duration.ofNanos(one.end() - one.start());
-            stages.add(new Stage(one.name(), now.minusNanos(nanos - one.start()), took, null, "", ""));
-        }
-        Span span = tracer.spanBuilder("transaction")
-                .setStartTimestamp(stages.getFirst().start())
-                .startSpan();
-        if (transaction > 0) {
-            span.setAttribute("trimtab.transaction", transaction);
-            timelines.of(transaction).committed(span.getSpanContext(), stages);
-            log.atDebug().addKeyValue("transaction", transaction).log("committed");
-        }
-        stages.forEach(stage -> export(span.getSpanContext(), stage));
-        span.setStatus(hasFailed ? StatusCode.ERROR : StatusCode.UNSET).end(now);
+    /** Begins the span of a command, below the call that this thread answers. */
+    public CommitObserver.Observation command() {
+        return new Committing(this, tracer.spanBuilder("transaction").startSpan());
     }
 
     /** Begins the span of a change for a backend, which is this thread's until it ends; see {@link ApplyObserver}. */

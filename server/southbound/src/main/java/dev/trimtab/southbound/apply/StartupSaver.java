@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.southbound.state.UnsavedCause;
 import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
@@ -8,6 +7,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class StartupSaver {
             "the device does not save changes by default, so its restart loses them; see the setting connection/save";
 
     private static final String MARK = "changes";
-    
+
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final BackendContext context;
@@ -47,7 +47,12 @@ public final class StartupSaver {
         this.isUnsaved = mode != SaveMode.BY_DEVICE
                 && context.records().unsaved().get(MARK).isPresent();
         if (context.connection().isObserved()) {
-            if (isUnsaved) { context.report().unsaved(UnsavedCause.OFF, "the server has not saved its changes from before the observing; save them at the device"); }
+            if (isUnsaved) {
+                context.report()
+                        .unsaved(
+                                UnsavedCause.OFF,
+                                "the server has not saved its changes from before the observing; save them at the device");
+            }
         } else if (mode == SaveMode.NEVER) {
             context.report().unsaved(UnsavedCause.OFF, NOT_SAVED);
         } else {
@@ -85,10 +90,12 @@ public final class StartupSaver {
                 || context.sent().confirmed().filter(this::isFinal).isEmpty()) {
             boolean hasRefused = context.report().hasRefused();
             context.report()
-                    .unsaved(UnsavedCause.WAITING, WAITING
-                            + (context.marks().isPending(context.id().target()) && !hasRefused
-                                    ? "a change is saved when it is confirmed"
-                                    : UNTIL_IN_SYNC));
+                    .unsaved(
+                            UnsavedCause.WAITING,
+                            WAITING
+                                    + (context.marks().isPending(context.id().target()) && !hasRefused
+                                            ? "a change is saved when it is confirmed"
+                                            : UNTIL_IN_SYNC));
             // The end of a pending commit starts a round sooner.
             return Optional.of(now.plus(RETRY));
         }

@@ -9,11 +9,9 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,8 +114,6 @@ public record Drift(
                         + ". Masks and hashes of passwords, values that do not fit the model and what a late Set has left"
                         + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read";
     }
-
-
 
     /** The value of a difference's node in a configuration. */
     static Optional<String> configured(Edit edit, TargetSnapshot now) {

@@ -17,7 +17,6 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -29,7 +28,6 @@ import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,8 +160,6 @@ public final class PeriodicImport {
             confirm(now);
         }
     }
-
-
 
     /** Changes that still waited when the observing began were never sent, and so count as superseded. */
     private void confirm(TargetSnapshot found) throws InterruptedException {

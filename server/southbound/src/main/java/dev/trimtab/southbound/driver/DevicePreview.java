@@ -74,9 +74,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                             context.id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
-        add(
-                Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)),
-                all);
+        add(Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
             add(
@@ -142,8 +140,6 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                                 : ""));
     }
 
-
-
     /** It deletes nothing. After a repeated import it brings back values that the device does not have. */
     private Stream<String> undoneImport(LoggedChange logged) {
         if (!logged.isImportAt(context.id()) || !logged.lineage().isUndo()) {
@@ -154,8 +150,13 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
             case ADOPT -> "it is overwritten";
             default -> "that stays as drift until you correct it";
         };
-        String released = "nothing is deleted on the device, since this undoes an import" + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : "");
-return Stream.concat(Stream.of(released), logged.edits().stream().filter(Edit.Put.class::isInstance).map(edit -> "! " + edit.path() + ": where the device differs, " + then));
+        String released = "nothing is deleted on the device, since this undoes an import"
+                + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : "");
+        return Stream.concat(
+                Stream.of(released),
+                logged.edits().stream()
+                        .filter(Edit.Put.class::isInstance)
+                        .map(edit -> "! " + edit.path() + ": where the device differs, " + then));
     }
 
     private Stream<String> restored(Plan plan) {

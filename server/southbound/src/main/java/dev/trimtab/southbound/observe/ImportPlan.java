@@ -16,7 +16,6 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
@@ -211,8 +210,6 @@ public record ImportPlan(
                 .filter(node -> other.read(node.instance().id()).isEmpty())
                 .toList();
     }
-
-
 
     private static FailureException refusal(String reason) {
         return new Failure.FailedPrecondition(reason).asException();

@@ -4,9 +4,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
 import dev.trimtab.southbound.diff.Nodes;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Access that a configuration gives and a backend has taken away, such as that of a SIM card or an account.
@@ -27,8 +25,6 @@ public record Revocation(Path path, String json) {
     }
 
     public Operation operation(TargetId target) {
-        return json.isEmpty()
-                ? new Operation.Delete(target, path)
-                : Operation.Replace.ofJson(target, path, json);
+        return json.isEmpty() ? new Operation.Delete(target, path) : Operation.Replace.ofJson(target, path, json);
     }
 }

@@ -248,14 +248,18 @@ public final class StateReport {
         note("not-imported", withoutKeys(nodes));
     }
 
-/** Says why a restart of the device would lose changes. */
-public void unsaved(UnsavedCause cause, String reason) { noteUnsaved(cause.word(), masked(reason)); }
+    /** Says why a restart of the device would lose changes. */
+    public void unsaved(UnsavedCause cause, String reason) {
+        noteUnsaved(cause.word(), masked(reason));
+    }
 
-public void saved() { noteUnsaved("", ""); }
+    public void saved() {
+        noteUnsaved("", "");
+    }
 
-private synchronized void noteUnsaved(String cause, String reason) {
- put(noted("unsaved-cause", cause), noted("unsaved", reason).toArray(Edit[]::new));
-}
+    private synchronized void noteUnsaved(String cause, String reason) {
+        put(noted("unsaved-cause", cause), noted("unsaved", reason).toArray(Edit[]::new));
+    }
 
     /** Why the backend reports no state; empty if it does. */
     void subscriptionError(String reason) {
@@ -263,14 +267,19 @@ private synchronized void noteUnsaved(String cause, String reason) {
     }
 
     private synchronized void note(String name, String text) {
- report(noted(name, masked(text)));
-}
+        report(noted(name, masked(text)));
+    }
 
-/** The edit of a leaf that is absent for an empty text; none if the text is the same. */
-private List<Edit> noted(String name, String text) {
- if (text.equals(notes.getOrDefault(name, ""))) { return List.of(); }
- notes.put(name, text);
- return List.of(text.isEmpty() ? new Edit.Delete(state.child(name), "\"\"") : leaf(name, Ascii.truncate(text, ERROR_MAX, "")));
+    /** The edit of a leaf that is absent for an empty text; none if the text is the same. */
+    private List<Edit> noted(String name, String text) {
+        if (text.equals(notes.getOrDefault(name, ""))) {
+            return List.of();
+        }
+        notes.put(name, text);
+        return List.of(
+                text.isEmpty()
+                        ? new Edit.Delete(state.child(name), "\"\"")
+                        : leaf(name, Ascii.truncate(text, ERROR_MAX, "")));
     }
 
     /** Whether the backend gets the term with each change. */

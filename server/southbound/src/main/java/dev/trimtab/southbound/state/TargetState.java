@@ -30,8 +30,8 @@ public final class TargetState {
             .toList();
 
     /** The target shows these if any backend has them. */
-    private static final List<String> OF_ANY =
-            List.of("partly-in-effect", "observe-only", "not-imported", "subscription-error", "unsaved", "unsaved-cause");
+    private static final List<String> OF_ANY = List.of(
+            "partly-in-effect", "observe-only", "not-imported", "subscription-error", "unsaved", "unsaved-cause");
 
     private final StateReports reports;
     private final Path entry;

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.state;
 
 import com.google.common.base.Ascii;
+
 /** Why a device has changes that its restart would lose: the values of the leaf {@code unsaved-cause}. */
 public enum UnsavedCause {
     /** The server does not save this device. */
@@ -8,5 +9,7 @@ public enum UnsavedCause {
     WAITING,
     FAILED;
 
-    public String word() { return Ascii.toLowerCase(name()); }
+    public String word() {
+        return Ascii.toLowerCase(name());
+    }
 }

@@ -511,7 +511,7 @@ public final class ObjectsBackend implements Backend {
         if (client.convergesInBackground()) {
             accepted.forEach(this::reassign);
         }
-        systems.values().forEach(system -> system.watch().start());
+        systems.values().forEach(system -> system.watch().wake());
         isResumed = true;
     }
 
@@ -580,10 +580,10 @@ public final class ObjectsBackend implements Backend {
     /** Breaks off what runs; when it returns, nothing writes a ledger any more. */
     @Override
     public synchronized void close() {
-        systems.values().forEach(system -> system.watch().stop());
+        systems.values().forEach(system -> system.watch().finish());
         client.close(); // what waits for an answer ends here
         if (isResumed) {
-            systems.values().forEach(system -> system.watch().close());
+            systems.values().forEach(system -> system.watch().join());
         }
         systems.values().forEach(system -> system.system().close());
         isResumed = false;
@@ -609,7 +609,7 @@ public final class ObjectsBackend implements Backend {
                     () -> wake(address));
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {
-                watched.watch().start();
+                watched.watch().wake();
             }
             return watched;
         });

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.LoopThread;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ final class Watched {
     private final ManagedSystem system;
     private final SystemClient client;
     private final Consumer<TargetId> onReport;
-    private final Watch watch;
+    private final LoopThread watch;
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private volatile JsonNode report = MissingNode.getInstance();
     private Instant resyncAt = Instant.MIN;
@@ -33,14 +34,20 @@ final class Watched {
         this.system = system;
         this.client = client;
         this.onReport = onReport;
-        this.watch = new Watch(checkInterval, this::check);
+        this.watch = new LoopThread(
+                "system-check",
+                () -> {
+                    check();
+                    return checkInterval;
+                },
+                () -> {});
     }
 
     ManagedSystem system() {
         return system;
     }
 
-    Watch watch() {
+    LoopThread watch() {
         return watch;
     }
 
@@ -51,7 +58,7 @@ final class Watched {
     /** Has the system checked at once. */
     void wake() {
         expire();
-        watch.wake();
+        watch.wakeIfStarted();
     }
 
     /** Has the system checked after the present pause, also if it is watched. */

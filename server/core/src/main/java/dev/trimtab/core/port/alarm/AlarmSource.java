@@ -21,8 +21,13 @@ public interface AlarmSource {
         return Duration.ofSeconds(1);
     }
 
-    /** Whether it is also checked as soon as the configuration or the state of {@code system} changes. */
+    /** Whether it is also checked as soon as the configuration or the status of a target changes. */
     default boolean followsSystem() {
+        return false;
+    }
+
+    /** Whether a check finds nothing new until a target changes. Asked after each check; an idle source without alarms is not polled. */
+    default boolean isIdle() {
         return false;
     }
 }

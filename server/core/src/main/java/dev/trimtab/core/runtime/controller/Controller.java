@@ -1,5 +1,6 @@
 package dev.trimtab.core.runtime.controller;
 
+import dev.trimtab.connections.Loop;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -51,10 +52,17 @@ public interface Controller {
 
     /** The supervisor's interface to a running controller. */
     interface Context {
-        boolean isStopping();
+        /** The controller's own loop, which is stopped with it. */
+        Loop loop();
+
+        default boolean isStopping() {
+            return loop().isStopped();
+        }
 
         /** Waits; returns false, at once, when the controller is told to stop. */
-        boolean sleep(Duration time) throws InterruptedException;
+        default boolean sleep(Duration time) throws InterruptedException {
+            return loop().sleep(time);
+        }
 
         /** Reports a piece of work as done. After a failure, this makes the controller healthy and resets its backoff. */
         void succeeded();

@@ -2,11 +2,11 @@ package dev.trimtab.core.runtime.controller;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.Loop;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class Supervised implements AutoCloseable {
     private final Runnable onFailure;
     private final Consumer<Supervised> onEnd;
     private final Thread thread;
-    private final CountDownLatch cancelled = new CountDownLatch(1);
+    private final Loop loop = new Loop();
     private volatile @Nullable Streak streak;
     /** Guarded by this. Once it is set, no interrupt is sent. */
     private boolean finishing;
@@ -112,9 +112,13 @@ public final class Supervised implements AutoCloseable {
 
     private boolean awaitRestart() {
         Duration backoff = Backoff.DEFAULT.after(streak().map(Streak::failures).orElse(1));
-        boolean isCancelled = Uninterruptibles.awaitUninterruptibly(cancelled, backoff);
-        Thread.interrupted(); // a stray interrupt must not fail every later run
-        return !isCancelled && !isCancelled();
+        while (true) {
+            try {
+                return loop.sleep(backoff);
+            } catch (InterruptedException _) {
+                // A stray interrupt must not skip the backoff, or fail every later run.
+            }
+        }
     }
 
     private Optional<Streak> streak() {
@@ -133,12 +137,12 @@ public final class Supervised implements AutoCloseable {
     }
 
     private boolean isCancelled() {
-        return cancelled.getCount() == 0;
+        return loop.isStopped();
     }
 
     /** Asks the controller to stop after its present work. Does not wait. */
     public void cancel() {
-        cancelled.countDown();
+        loop.stop();
     }
 
     /** The same, and interrupts that work if the controller allows it. */
@@ -170,13 +174,8 @@ public final class Supervised implements AutoCloseable {
 
     private final class RunContext implements Controller.Context {
         @Override
-        public boolean isStopping() {
-            return isCancelled();
-        }
-
-        @Override
-        public boolean sleep(Duration time) throws InterruptedException {
-            return !cancelled.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        public Loop loop() {
+            return loop;
         }
 
         @Override

@@ -128,4 +128,9 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
                                 && rule.leaf(view.model()).isPresent())
                 .isPresent();
     }
+
+    @Override
+    public boolean isIdle() {
+        return settings.get().compliance().isEmpty() && models.loading().isEmpty();
+    }
 }

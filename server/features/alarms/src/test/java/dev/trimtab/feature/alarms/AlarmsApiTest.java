@@ -10,6 +10,8 @@ import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.Role;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.feed.TargetChanges;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -23,6 +25,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
+import dev.trimtab.feature.alarms.source.TargetFindings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterHost;
@@ -416,6 +419,44 @@ class AlarmsApiTest {
 
         rest.post("/api/v1/workflows/break/cancel-failed", "{'reason': 'mended'}");
         awaitNone();
+    }
+
+    @Test
+    void onlyTargetsThatHaveChangedAreCheckedAgain() {
+        Targets targets = rest.platform.kernel().targets();
+        var cache = new TargetFindings(targets, TargetChanges.Aspect.STATUS);
+        List<String> checked = new ArrayList<>();
+        List<Finding> raised = new ArrayList<>();
+        Consumer<String> check = settings -> {
+            checked.clear();
+            raised.clear();
+            cache.check(
+                    settings,
+                    (view, own) -> {
+                        TargetId target = view.snapshot().target();
+                        checked.add(target.value());
+                        own.raise(new Finding(TYPE.at(Resource.of(target)), Severity.MINOR, target.value()));
+                    },
+                    new Found(raised));
+        };
+        Path error = Path.parse("/system/targets/target[name=probe]/state/last-error");
+        targets.report(TargetId.SYSTEM, List.of(new Edit.Put(error, "\"lost\"", null)), Instant.now());check.accept("first");
+        List<String> all = List.copyOf(checked);
+        assertThat(all).contains("acme", "probe");
+
+        
+        targets.report(TargetId.SYSTEM, List.of(new Edit.Put(error, "\"again\"", null)), Instant.now());
+        check.accept("first");
+        assertThat(checked).containsExactly("probe");
+        assertThat(raised).extracting(Finding::text).isEqualTo(all);
+
+        check.accept("second");
+        assertThat(checked).isEqualTo(all);
+
+        rest.delete(SYSTEM + "/targets/target/probe");
+        check.accept("second");
+        assertThat(checked).doesNotContain("acme");
+        assertThat(raised).extracting(Finding::text).contains("acme").doesNotContain("probe");
     }
 
     @Test

@@ -93,4 +93,9 @@ record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements Al
                 TargetId.SYSTEM,
                 Path.parse("/system/git").child(new PathElement("repository", Map.of("name", repository))));
     }
+
+    @Override
+    public boolean isIdle() {
+        return configured.get().all().isEmpty();
+    }
 }

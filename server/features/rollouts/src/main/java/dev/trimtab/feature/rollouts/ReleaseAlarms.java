@@ -43,10 +43,9 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
     public void check(Findings findings) {
         Set<Resource> unobserved = new HashSet<>();
         Set<AlarmId> retried = new HashSet<>();
-        for (TargetView view : targets.all()) {
+        for (TargetView view : targets.ofModel(LifecyclePlugin.ID.name())) {
             TargetId target = view.snapshot().target();
-            if (!view.model().id().name().equals(LifecyclePlugin.ID.name())
-                    || targets.backends(target).isEmpty()) {
+            if (targets.backends(target).isEmpty()) {
                 continue;
             }
             Map<String, DataNode> states = DataNode.root(view, Content.STATE).entries("cluster", "name");
@@ -115,5 +114,10 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
             case "ready" -> {}
             default -> retried.addAll(List.of(FAILED.at(cluster, qualifier), UNHEALTHY.at(cluster, qualifier)));
         }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 }

@@ -73,10 +73,7 @@ public final class TelemetryFeature implements Feature {
 
     @Override
     public List<CommitObserver> commitObservers() {
-        return List.of((stages, transaction, failure) -> {
-            instruments.tracing().answered(stages, transaction, failure != null);
-            instruments.metrics().answered(stages, transaction, failure);
-        });
+        return List.of(instruments.tracing()::command, () -> instruments.metrics()::answered);
     }
 
     @Override

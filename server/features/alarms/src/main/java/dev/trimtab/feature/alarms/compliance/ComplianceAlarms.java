@@ -206,4 +206,9 @@ public final class ComplianceAlarms implements AlarmSource {
                 Set.copyOf(Maps.filterValues(results, result -> !result.gap().isEmpty())
                         .keySet()));
     }
+
+    @Override
+    public boolean isIdle() {
+        return configured.get().isEmpty();
+    }
 }

@@ -303,4 +303,9 @@ public final class AlarmList {
     private Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.MILLIS);
     }
+
+    synchronized boolean hasRaised(Set<String> types) {
+        return alarms.values().stream()
+                .anyMatch(alarm -> alarm.isRaised() && types.contains(alarm.id().type()));
+    }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
-import com.google.common.collect.Comparators;
+import dev.trimtab.connections.Loop;
+import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -9,11 +10,8 @@ import dev.trimtab.model.TargetId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Checks one source again and again, with about a fiftieth of one processor at most. */
@@ -31,8 +29,7 @@ final class SourceRunner implements Controller {
     private final AlarmList list;
     private final Targets targets;
     private final Debounce debounce = new Debounce();
-    private final Semaphore changes = new Semaphore(0);
-    private Runnable unwatch = () -> {};
+
     /** By {@link System#nanoTime}: when the processor time so far is paid off. */
     private long paidAt = System.nanoTime();
 
@@ -66,22 +63,6 @@ final class SourceRunner implements Controller {
         return Thread.ofPlatform().daemon();
     }
 
-    @Override
-    public void start() {
-        if (source.followsSystem()) {
-            unwatch = targets.feed().watch(() -> {
-                if (changes.availablePermits() == 0) {
-                    changes.release();
-                }
-            });
-        }
-    }
-
-    @Override
-    public void stop() {
-        unwatch.run();
-    }
-
     /** Why its alarms may be out of date; empty if they are not. */
     Optional<String> unchecked() {
         boolean isLate =
@@ -93,33 +74,37 @@ final class SourceRunner implements Controller {
 
     @Override
     public void run(Controller.Context context) throws InterruptedException {
+        Loop loop = context.loop();
+        Runnable unwatch = targets.changes()
+                .watch(
+                        source.followsSystem() ? Set.of(Aspect.CONFIGURATION, Aspect.STATUS) : Set.of(Aspect.values()),
+                        loop::wake);
+        try {
+            loop.run(() -> pass(context));
+        } finally {
+            unwatch.run();
+        }
+    }
+
+    private Loop.Pause pass(Controller.Context context) throws InterruptedException {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        while (!context.isStopping()) {
-            Instant seen = targets.require(TargetId.SYSTEM).time();
-            long before = threads.getCurrentThreadCpuTime();
-            check();
-            context.succeeded();
-            long now = System.nanoTime();
-            paidAt = Math.min(
-                    Math.max(paidAt, now) + COST_FACTOR * (threads.getCurrentThreadCpuTime() - before),
-                    now + BURST.plus(PAUSE_MAX).toNanos());
-            Duration pause = Duration.ofNanos(paidAt - now).minus(BURST);
-            if (context.sleep(Comparators.max(pause, PAUSE_MIN))) {
-                awaitChange(seen, now + source.interval().toNanos());
-            }
-        }
+        long before = threads.getCurrentThreadCpuTime();
+        boolean isQuiet = check();
+        context.succeeded();
+        long now = System.nanoTime();
+        paidAt = Math.min(
+                Math.max(paidAt, now) + COST_FACTOR * (threads.getCurrentThreadCpuTime() - before),
+                now + BURST.plus(PAUSE_MAX).toNanos());
+        Duration step = source.followsSystem() ? PAUSE_MIN : source.interval();
+        context.sleep(Duration.ofNanos(paidAt - now).minus(BURST).minus(step));
+        return new Loop.Pause(
+                step,
+                Loop.Pause.polling(source.interval(), isQuiet && source.isIdle())
+                        .longest());
     }
 
-    private void awaitChange(Instant seen, long due) throws InterruptedException {
-        while (targets.require(TargetId.SYSTEM).time().equals(seen) || !source.followsSystem()) {
-            if (!changes.tryAcquire(due - System.nanoTime(), TimeUnit.NANOSECONDS) || System.nanoTime() - due > 0) {
-                return;
-            }
-            Thread.sleep(PAUSE_MIN);
-        }
-    }
-
-    void check() throws InterruptedException {
+    /** Returns whether the source has no findings and no raised alarms, and so no delay that could end. */
+    boolean check() throws InterruptedException {
         var check = new Check(list::isRaised);
         Set<TargetId> loading = Set.copyOf(targets.loading());
         try {
@@ -132,5 +117,6 @@ final class SourceRunner implements Controller {
         }
         checkedAt = System.nanoTime();
         problem = check.hasOverflowed() ? "finds more than " + Check.FOUND_MAX + " alarms, and leaves some out" : "";
+        return check.found().isEmpty() && !list.hasRaised(types);
     }
 }

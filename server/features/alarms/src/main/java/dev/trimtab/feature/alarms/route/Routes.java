@@ -87,7 +87,10 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     /** The background work. */
     public Controller sender(Supplier<List<Alarm>> alarms, Function<String, String> advice) {
-        return Periodic.onLeader("alarm-routes", Duration.ofMillis(500), () -> send(alarms.get(), advice));
+        return Periodic.onLeader("alarm-routes", Duration.ofMillis(500), () -> send(alarms.get(), advice))
+                .idleWhile(
+                        () -> settings.get().routes().isEmpty(),
+                        kernel.targets().changes()::watchConfigurations);
     }
 
     private void send(List<Alarm> alarms, Function<String, String> advice) {
@@ -280,5 +283,10 @@ public final class Routes implements AlarmSource, AutoCloseable {
     public void close() {
         threads.shutdownNow();
         clients.close();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return settings.get().routes().isEmpty();
     }
 }

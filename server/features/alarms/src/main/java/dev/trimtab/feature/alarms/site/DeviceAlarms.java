@@ -1,6 +1,7 @@
 package dev.trimtab.feature.alarms.site;
 
 import com.google.common.base.Suppliers;
+import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -10,7 +11,7 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.feature.alarms.source.TargetCache;
+import dev.trimtab.feature.alarms.source.TargetFindings;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,11 +30,12 @@ public final class DeviceAlarms implements AlarmSource {
 
     private final Targets targets;
     private final Supplier<NetworkSettings> settings;
-    private final TargetCache<List<Finding>> found = new TargetCache<>();
+    private final TargetFindings found;
 
     public DeviceAlarms(Targets targets, Supplier<NetworkSettings> settings) {
         this.targets = targets;
         this.settings = settings;
+        this.found = new TargetFindings(targets, Aspect.STATE);
     }
 
     @Override
@@ -52,11 +54,7 @@ public final class DeviceAlarms implements AlarmSource {
         if (now.expectedDevices().equals("none")) {
             return;
         }
-        found.of(
-                        targets.all().stream().filter(Site::isAether).toList(),
-                        view -> List.of(view.snapshot().transaction(), view.reported(), now),
-                        view -> absent(view, now))
-                .forEach(some -> some.forEach(findings::raise));
+        found.check(now, (view, own) -> absent(view, now).forEach(own::raise), findings);
         Map<Resource, Set<String>> unknown = new HashMap<>();
         findings.keep(id -> {
             Path device = id.resource().path();
@@ -118,5 +116,10 @@ public final class DeviceAlarms implements AlarmSource {
                             && Set.of("", "active").contains(card.text("status"));
                 })
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 }

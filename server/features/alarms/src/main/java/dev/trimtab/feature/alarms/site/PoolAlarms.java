@@ -12,7 +12,7 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.validation.PoolUse;
-import dev.trimtab.feature.alarms.source.TargetCache;
+import dev.trimtab.feature.alarms.source.TargetFindings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,13 +27,13 @@ public final class PoolAlarms implements AlarmSource {
 
     private static final int LINK_BITS = 2;
 
-    private final Targets targets;
     private final Supplier<NetworkSettings> settings;
-    private final TargetCache<List<Finding>> found = new TargetCache<>();
+    private final TargetFindings found;
 
     public PoolAlarms(Targets targets, Supplier<NetworkSettings> settings) {
-        this.targets = targets;
+
         this.settings = settings;
+        this.found = new TargetFindings(targets);
     }
 
     @Override
@@ -49,8 +49,7 @@ public final class PoolAlarms implements AlarmSource {
     @Override
     public void check(Findings findings) {
         int fullAt = settings.get().poolFullAt();
-        found.of(targets.all(), view -> List.of(view.snapshot().transaction(), fullAt), view -> full(view, fullAt))
-                .forEach(some -> some.forEach(findings::raise));
+        found.check(fullAt, (view, own) -> full(view, fullAt).forEach(own::raise), findings);
     }
 
     private static List<Finding> full(TargetView view, int fullAt) {
@@ -85,5 +84,10 @@ public final class PoolAlarms implements AlarmSource {
             }
         }
         return full;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 }

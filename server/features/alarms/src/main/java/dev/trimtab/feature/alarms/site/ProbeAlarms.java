@@ -222,4 +222,9 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         threads.shutdownNow();
         prometheus.close();
     }
+
+    @Override
+    public boolean isIdle() {
+        return lastPolls.isEmpty();
+    }
 }

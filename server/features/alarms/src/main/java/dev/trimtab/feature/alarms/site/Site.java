@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 
 /** One site of a target with the model {@code aether}, in any version, with what is reported of it. */
 record Site(TargetId target, Path path, DataNode config, DataNode state) {
-    static List<Site> all(Targets targets) {
-        return targets.all().stream().flatMap(view -> of(view).stream()).toList();
-    }
+    static final String MODEL = "aether";
 
-    static boolean isAether(TargetView view) {
-        return view.model().id().name().equals("aether");
+    static List<Site> all(Targets targets) {
+        return targets.ofModel(MODEL).stream()
+                .flatMap(view -> of(view).stream())
+                .toList();
     }
 
     static List<Site> of(TargetView view) {
-        if (!isAether(view)) {
+        if (!view.model().id().name().equals(MODEL)) {
             return List.of();
         }
         TargetId target = view.snapshot().target();

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.site;
 
-import com.google.common.base.Suppliers;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +52,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
 
     @Override
     public void check(Findings findings) {
-        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
+
         boolean hasDial = DataNode.root(targets.require(TargetId.SYSTEM), Content.CONFIG)
                 .at("system", "telemetry")
                 .entries("dial")
@@ -62,12 +60,12 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
                 .anyMatch(dial -> dial.text("path").endsWith(UP));
         Set<AlarmId> unmeasured = new HashSet<>();
         Set<AlarmId> unknown = new HashSet<>();
-        for (TargetView view : targets.all()) {
+        for (TargetView view : targets.ofModel(Site.MODEL)) {
             List<Site> sites = Site.of(view);
             if (sites.isEmpty()) {
                 continue;
             }
-            DataNode state = states.get().getOrDefault(view.snapshot().target().value(), DataNode.MISSING);
+            DataNode state = BackendAlarms.status(targets, view.snapshot().target());
             Map<String, List<DataNode>> systems = state.entries("system").stream()
                     .collect(Collectors.groupingBy(system -> authority(system.text("address"))));
             for (Site site : sites) {
@@ -191,5 +189,10 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         boolean isLost() {
             return down.size() >= 2 && !hasWorking;
         }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return targets.ofModel(Site.MODEL).isEmpty();
     }
 }

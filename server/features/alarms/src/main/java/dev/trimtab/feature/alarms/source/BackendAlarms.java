@@ -1,10 +1,8 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.southbound.state.UnsavedCause;
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.Maps;
-import com.google.common.collect.Multimap;
-import dev.trimtab.core.feed.TargetView;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -18,12 +16,11 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.apply.StartupSaver;
 import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +66,15 @@ public final class BackendAlarms implements AlarmSource {
     private final Targets targets;
     private final InstantSource clock;
     private final Instant started;
+    private final TargetFindings found;
+    private final Multiset<TargetId> unsettled = TreeMultiset.create();
     private volatile List<TargetId> notInSync = List.of();
 
     /** Made when this node begins to lead; adapters tell of their systems a little later. */
     public BackendAlarms(Targets targets, InstantSource clock) {
         this.targets = targets;
         this.clock = clock;
+        this.found = new TargetFindings(targets, Aspect.STATUS);
         this.started = clock.instant();
     }
 
@@ -115,45 +115,54 @@ public final class BackendAlarms implements AlarmSource {
         return true;
     }
 
-    /** The state of each target, by its name. */
-    public static Map<String, DataNode> states(Targets targets) {
-        DataNode all =
-                DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE).at("system", "targets");
-        return Maps.transformValues(all.entries("target", "name"), entry -> entry.at("state"));
+    /** A target's entry in the state of {@code /system/targets}. */
+    public static DataNode status(Targets targets, TargetId target) {
+        return DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE)
+                .at("system", "targets")
+                .entry("target", "name", target.value())
+                .at("state");
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 
     @Override
     public void check(Findings findings) {
-        Map<String, DataNode> states = states(targets);
-        List<TargetId> unsettled = new ArrayList<>();
-        var unknown = new Unknown(clock.instant().isBefore(started.plus(STARTING)));
-        for (TargetView view : targets.all()) {
-            TargetId target = view.snapshot().target();
-            DataNode state = states.getOrDefault(target.value(), DataNode.MISSING);
-            Map<String, DataNode> named = state.entries("backend", "name");
-            for (String name : targets.backends(target)) {
-                DataNode own = named.isEmpty() ? state : named.getOrDefault(name, DataNode.MISSING);
-                new OneBackend(targets, target, name, own, findings, unknown).check();
-                if (!isSettled(own)) {
-                    unsettled.add(target);
-                }
-            }
-        }
+        boolean isStarting = clock.instant().isBefore(started.plus(STARTING));
+        found.check(isStarting, (view, own) -> check(view.snapshot().target(), new Unknown(isStarting), own), findings);
+        unsettled.elementSet().removeIf(target -> targets.findLoaded(target).isEmpty());
         notInSync = List.copyOf(unsettled);
-        findings.keep(unknown::lasts);
-        findings.keepBriefly(unknown::passes);
     }
 
-    /** What cannot be told now. A qualifier begins with the name of a backend or of a system. */
+    private void check(TargetId target, Unknown unknown, Findings findings) {
+        DataNode state = status(targets, target);
+        Map<String, DataNode> named = state.entries("backend", "name");
+        unsettled.setCount(target, 0);
+        for (String name : targets.backends(target)) {
+            DataNode own = named.isEmpty() ? state : named.getOrDefault(name, DataNode.MISSING);
+            new OneBackend(targets, target, name, own, findings, unknown).check();
+            if (!isSettled(own)) {
+                unsettled.add(target);
+            }
+        }
+        if (unknown.exists()) {
+            findings.keep(unknown::lasts);
+            findings.keepBriefly(unknown::passes);
+        }
+    }
+
+    /** What cannot be told of one target now. A qualifier begins with the name of a backend or of a system. */
     private static final class Unknown {
         private final boolean isStarting;
-        private final Multimap<TargetId, String> told = HashMultimap.create();
-        /** The targets with a backend that tells nothing of its systems, and those with one that may not have told of all yet. */
-        private final Set<TargetId> unconnected = new HashSet<>();
+        private final Set<String> told = new HashSet<>();
+        /** Whether a backend tells nothing of its systems, and whether one may not have told of all yet. */
+        private boolean isUnconnected;
 
-        private final Set<TargetId> unsettled = new HashSet<>();
+        private boolean isUnsettled;
         /** The systems that their adapter may not have asked for faults yet. */
-        private final Multimap<TargetId, String> untoldFaults = HashMultimap.create();
+        private final Set<String> untoldFaults = new HashSet<>();
         /** Alarms of what is out of reach, and of what is being sent something. */
         private final Set<AlarmId> lasting = new HashSet<>();
 
@@ -163,19 +172,23 @@ public final class BackendAlarms implements AlarmSource {
             this.isStarting = isStarting;
         }
 
+        boolean exists() {
+            return isUnconnected || isUnsettled || !lasting.isEmpty() || !passing.isEmpty() || !untoldFaults.isEmpty();
+        }
+
         boolean lasts(AlarmId id) {
-            return lasting.contains(id) || (unconnected.contains(id.target()) && isUntold(id));
+            return lasting.contains(id) || (isUnconnected && isUntold(id));
         }
 
         boolean passes(AlarmId id) {
             boolean isFault = id.type().equals(OF_ADAPTER.name()) || id.type().equals(LEFT_BEHIND.name());
             return passing.contains(id)
-                    || (isFault && untoldFaults.containsEntry(id.target(), subject(id)))
-                    || (unsettled.contains(id.target()) && isUntold(id));
+                    || (isFault && untoldFaults.contains(subject(id)))
+                    || (isUnsettled && isUntold(id));
         }
 
         private boolean isUntold(AlarmId id) {
-            return !told.containsEntry(id.target(), subject(id));
+            return !told.contains(subject(id));
         }
 
         private static String subject(AlarmId id) {
@@ -189,15 +202,15 @@ public final class BackendAlarms implements AlarmSource {
             String sync = state.text("sync");
             boolean isConnected = state.text("connection").equals("connected");
             Set<String> ofSystems = new HashSet<>();
-            unknown.told.put(target, name);
+            unknown.told.add(name);
             if (sync.equals("pending")
                     || (unknown.isStarting && !state.at("system").exists())) {
-                unknown.unsettled.add(target);
+                unknown.isUnsettled = true;
             }
             if (isConnected) {
                 state.entries("system").forEach(system -> ofSystems.add(check(system)));
             } else {
-                unknown.unconnected.add(target);
+                unknown.isUnconnected = true;
             }
 
             if (state.at("set-aside").exists() && !sync.equals("refused")) {
@@ -262,7 +275,8 @@ public final class BackendAlarms implements AlarmSource {
         private void checkSaved(boolean isConnected) {
             String cause = state.text("unsaved-cause");
             if (cause.equals(UnsavedCause.FAILED.word())) {
-                findings.raise(finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", state.text("unsaved")));
+                findings.raise(
+                        finding(NOT_SAVED, Severity.MINOR, "would lose changes at a restart", state.text("unsaved")));
             } else if (!isConnected || cause.equals(UnsavedCause.WAITING.word())) {
                 add(unknown.lasting, name, NOT_SAVED);
             }
@@ -302,7 +316,7 @@ public final class BackendAlarms implements AlarmSource {
             String status = system.text("status");
             String id = system.text("name");
             String subject = title(id) + " of " + target;
-            unknown.told.put(target, id);
+            unknown.told.add(id);
             switch (status) {
                 case "unreachable" ->
                     findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
@@ -319,7 +333,7 @@ public final class BackendAlarms implements AlarmSource {
                         .mendedAt(page()));
             }
             if (status.equals("waiting")) {
-                unknown.untoldFaults.put(target, id);
+                unknown.untoldFaults.add(id);
             }
             for (DataNode alarm : system.entries("alarm")) {
                 findings.raise(new Finding(

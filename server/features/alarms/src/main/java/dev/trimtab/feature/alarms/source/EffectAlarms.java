@@ -1,7 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import com.google.common.base.Suppliers;
-import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -9,25 +7,32 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
-import dev.trimtab.core.read.DataNode;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.southbound.backend.Remark;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Values that an adapter does not send, or that a system enforces otherwise. */
-public record EffectAlarms(Targets targets, Backends backends) implements AlarmSource {
+public final class EffectAlarms implements AlarmSource {
     private static final AlarmType NOT_IN_EFFECT = new AlarmType(
             "not-in-effect",
             "Change or delete the values that the backend's page lists. Close the alarm if they are meant so.");
     private static final AlarmType AWAITS_ATTACH = new AlarmType(
             "awaits-attach",
             "The configuration needs no change. Have the devices attach again, for example by a restart, and close this alarm.");
+
+    private final Targets targets;
+    private final Backends backends;
+    private final TargetsWithStatus partly;
+
+    public EffectAlarms(Targets targets, Backends backends) {
+        this.targets = targets;
+        this.backends = backends;
+        this.partly = new TargetsWithStatus(targets, "partly-in-effect");
+    }
 
     @Override
     public String name() {
@@ -41,30 +46,27 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
 
     @Override
     public void check(Findings findings) {
+        partly.get()
+                .forEach(
+                        target -> remarks(target).forEach((type, some) -> findings.raise(finding(type, target, some))));
+        findings.keep(id -> isUnknown(id.target()));
+        // The status is shown a moment after the adapter has answered.
+        findings.keep(id -> remarks(id.target()).keySet().stream()
+                .anyMatch(type -> type.name().equals(id.type())));
+    }
 
-        Set<TargetId> unknown = new HashSet<>();
-        for (TargetView view : targets.all()) {
-            TargetId target = view.snapshot().target();
-            if (targets.backends(target).isEmpty()) {
-                continue;
-            }
-            List<Remark> remarks = backends.notInEffect(target).orElse(List.of());
+    /** What is refused has an alarm of its own. A reason names no values, and so tells no reader too much. */
+    private Map<AlarmType, List<Remark>> remarks(TargetId target) {
+        return backends.notInEffect(target).orElse(List.of()).stream()
+                .filter(one -> !one.status().equals("refused"))
+                .collect(Collectors.groupingBy(one -> one.awaitsAttach() ? AWAITS_ATTACH : NOT_IN_EFFECT));
+    }
 
-            // What is refused has an alarm of its own. A reason names no values, and so tells no reader too much.
-            remarks.stream()
-                    .filter(one -> !one.status().equals("refused"))
-                    .collect(Collectors.groupingBy(one -> one.awaitsAttach() ? AWAITS_ATTACH : NOT_IN_EFFECT))
-                    .forEach((type, some) -> findings.raise(finding(type, target, some)));
-            if (backends.notInEffect(target).isEmpty()) {
-                unknown.add(target);
-            }
-        }
-        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
-        findings.keep(id -> unknown.contains(id.target())
+    private boolean isUnknown(TargetId target) {
+        return !targets.backends(target).isEmpty()
+                && backends.notInEffect(target).isEmpty()
                 && Set.of("", "pending", "unreachable")
-                        .contains(states.get()
-                                .getOrDefault(id.target().value(), DataNode.MISSING)
-                                .text("sync")));
+                        .contains(BackendAlarms.status(targets, target).text("sync"));
     }
 
     private static Finding finding(AlarmType type, TargetId target, List<Remark> remarks) {
@@ -76,5 +78,10 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
                         Severity.WARNING,
                         text + remarks.getFirst().reason())
                 .mendedAt(BackendAlarms.page(target));
+    }
+
+    @Override
+    public boolean isIdle() {
+        return partly.get().isEmpty();
     }
 }

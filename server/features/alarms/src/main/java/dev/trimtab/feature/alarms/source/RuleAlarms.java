@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms.source;
 
-import com.google.common.base.Suppliers;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -20,15 +20,24 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The alarms that people have defined over state leaves and dials. */
-public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) implements AlarmSource {
+public final class RuleAlarms implements AlarmSource {
     private static final AlarmType RULE =
             new AlarmType("rule", "Look at the value. The qualifier names the rule in /system/alarms.");
+
+    private final Targets targets;
+    private final Supplier<List<AlarmRule>> rules;
+    private final TargetFindings found;
+
+    public RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) {
+        this.targets = targets;
+        this.rules = rules;
+        this.found = new TargetFindings(targets, Aspect.STATE);
+    }
 
     @Override
     public String name() {
@@ -42,24 +51,21 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
 
     @Override
     public void check(Findings findings) {
-        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
-        for (AlarmRule rule : rules.get()) {
-            for (TargetView view : targets.all()) {
-                if (rule.isFor(view.snapshot().target(), view.model().id())) {
-                    rule.leaf(view.model())
-                            .ifPresent(leaf ->
-                                    check(rule, leaf, new VisibleTarget(view, Visibility.ALL), states, findings));
-                }
+        List<AlarmRule> now = rules.get();
+        found.check(now, (view, own) -> check(now, view, own), findings);
+    }
+
+    private void check(List<AlarmRule> all, TargetView view, Findings findings) {
+        for (AlarmRule rule : all) {
+            if (rule.isFor(view.snapshot().target(), view.model().id())) {
+                rule.leaf(view.model())
+                        .ifPresent(leaf -> check(rule, leaf, new VisibleTarget(view, Visibility.ALL), findings));
             }
         }
     }
 
-    private void check(
-            AlarmRule rule,
-            SchemaNode leaf,
-            VisibleTarget view,
-            Supplier<Map<String, DataNode>> states,
-            Findings findings) {
+    private void check(AlarmRule rule, SchemaNode leaf, VisibleTarget view, Findings findings) {
+
         TargetId target = view.view().snapshot().target();
         for (LeafValues.Found value : LeafValues.of(rule.leaves(), view)) {
             if (!rule.lasts().holds(leaf, value.text())) {
@@ -83,8 +89,8 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
                             .isEmpty();
             boolean hasBackend = !targets.backends(target).isEmpty();
 
-            findings.keep(isMissing.and(id -> (hasBackend && isSilent(target, states.get()))
-                    || hasEntry(id.resource().path(), view)));
+            findings.keep(isMissing.and(id ->
+                    (hasBackend && isSilent(target)) || hasEntry(id.resource().path(), view)));
             if (hasBackend) { // after it connects, a backend reports its entries one by one
                 findings.keepBriefly(isMissing);
             }
@@ -92,8 +98,8 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
     }
 
     /** Whether a backend is away, or none reports. Dials and other backends say nothing of the entries that it had. */
-    private boolean isSilent(TargetId target, Map<String, DataNode> states) {
-        DataNode state = states.getOrDefault(target.value(), DataNode.MISSING);
+    private boolean isSilent(TargetId target) {
+        DataNode state = BackendAlarms.status(targets, target);
         return targets.backends(target).stream().noneMatch(backend -> targets.isReported(target, backend))
                 || Stream.concat(Stream.of(state), state.entries("backend").stream())
                         .anyMatch(one -> !one.text("connection").equals("connected"));
@@ -111,5 +117,10 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
             entry = entry.parent();
         }
         return entry;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 }

@@ -21,7 +21,9 @@ import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.io.File;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -30,8 +32,7 @@ import java.util.function.Supplier;
  *
  * @param disk of the data folder
  */
-public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workflows, Supplier<Disk> disk)
-        implements AlarmSource {
+public final class ServerAlarms implements AlarmSource {
     private static final AlarmType BACKUP =
             new AlarmType("backup-failed", "Check the folder of backups, and the room on its disk.");
     private static final AlarmType MEMORY =
@@ -65,6 +66,23 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
         }
     }
 
+    private final Kernel kernel;
+    private final Supervisor supervisor;
+    private final Workflows workflows;
+    private final Supplier<Disk> disk;
+
+    /** In bytes, as of one revision of {@code system}. */
+    private final Map<TargetId, Long> quotas = new HashMap<>();
+
+    private long quotasAt = -1;
+
+    public ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workflows, Supplier<Disk> disk) {
+        this.kernel = kernel;
+        this.supervisor = supervisor;
+        this.workflows = workflows;
+        this.disk = disk;
+    }
+
     @Override
     public String name() {
         return "the server";
@@ -90,7 +108,8 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
         DataNode state = DataNode.root(system, Content.STATE).at("system");
         backups(state.at("backups"), findings);
         plugins(state.at("models"), findings);
-        room(DataNode.root(system, Content.CONFIG).at("system", "targets"), findings);
+        readQuotas(system);
+        room(findings);
         controllers(findings);
         workflows(findings);
         undos(findings);
@@ -136,7 +155,21 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
         }
     }
 
-    private void room(DataNode targets, Findings findings) {
+    private void readQuotas(TargetView system) {
+        if (quotasAt != system.snapshot().transaction()) {
+            quotasAt = system.snapshot().transaction();
+            quotas.clear();
+            for (DataNode entry : DataNode.root(system, Content.CONFIG)
+                    .at("system", "targets")
+                    .entries("target")) {
+                if (entry.at("quota").exists()) {
+                    quotas.put(new TargetId(entry.text("name")), entry.number("quota") << 20);
+                }
+            }
+        }
+    }
+
+    private void room(Findings findings) {
         long limit = kernel.transactions().admission().memory().limit();
         near(
                 MEMORY.at(Resource.SERVER),
@@ -145,18 +178,13 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
                 NEAR_PERCENT,
                 "The configurations take %d %% of the memory that they may have",
                 findings);
-        for (DataNode entry : targets.entries("target")) {
-            if (entry.at("quota").exists()) {
-                var target = new TargetId(entry.text("name"));
-                near(
-                        MEMORY.at(Resource.of(target)),
-                        kernel.targets().bytes(target),
-                        entry.number("quota") << 20,
-                        NEAR_PERCENT,
-                        "The configuration of " + target + " takes %d %% of its quota",
-                        findings);
-            }
-        }
+        quotas.forEach((target, quota) -> near(
+                MEMORY.at(Resource.of(target)),
+                kernel.targets().bytes(target),
+                quota,
+                NEAR_PERCENT,
+                "The configuration of " + target + " takes %d %% of its quota",
+                findings));
         Disk now = disk.get();
         near(
                 DISK.at(Resource.SERVER),

@@ -16,15 +16,28 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Targets that report no state, although a rule depends on it. */
-public record SubscriptionAlarms(
-        Targets targets, Supplier<List<AlarmRule>> rules, Predicate<TargetView> hasComplianceRuleOnState)
-        implements AlarmSource {
+public final class SubscriptionAlarms implements AlarmSource {
     private static final AlarmType FAILED = new AlarmType(
             "subscription-failed",
             "Check the connection's profile, subscribe-encoding and telemetry-path, and the login's rights.");
 
+    private static final String ERROR = "subscription-error";
+
     /** A lost subscription is usually back by then. */
     private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final Targets targets;
+    private final Supplier<List<AlarmRule>> rules;
+    private final Predicate<TargetView> hasComplianceRuleOnState;
+    private final TargetsWithStatus failing;
+
+    public SubscriptionAlarms(
+            Targets targets, Supplier<List<AlarmRule>> rules, Predicate<TargetView> hasComplianceRuleOnState) {
+        this.targets = targets;
+        this.rules = rules;
+        this.hasComplianceRuleOnState = hasComplianceRuleOnState;
+        this.failing = new TargetsWithStatus(targets, ERROR);
+    }
 
     @Override
     public String name() {
@@ -38,20 +51,17 @@ public record SubscriptionAlarms(
 
     @Override
     public void check(Findings findings) {
-        BackendAlarms.states(targets).forEach((name, state) -> {
-            String error = state.text("subscription-error");
-            if (!error.isEmpty()) {
-                var target = new TargetId(name);
-                if (needed(target).isPresent()) {
-                    findings.raise(new Finding(
-                                    FAILED.at(Resource.of(target)),
-                                    Severity.MAJOR,
-                                    "The rules on the state of " + target + " are not checked, because " + error)
-                            .mendedAt(BackendAlarms.page(target))
-                            .after(GRACE));
-                }
+        for (TargetId target : failing.get()) {
+            String error = BackendAlarms.status(targets, target).text(ERROR);
+            if (!error.isEmpty() && needed(target).isPresent()) {
+                findings.raise(new Finding(
+                                FAILED.at(Resource.of(target)),
+                                Severity.MAJOR,
+                                "The rules on the state of " + target + " are not checked, because " + error)
+                        .mendedAt(BackendAlarms.page(target))
+                        .after(GRACE));
             }
-        });
+        }
         // A new session has no error yet, and its first report may be only a part of the state.
         findings.keep(id ->
                 needed(id.target()).filter(view -> view.reported().isEmpty()).isPresent());
@@ -72,5 +82,10 @@ public record SubscriptionAlarms(
                 .anyMatch(rule ->
                         rule.isFor(view.snapshot().target(), view.model().id())
                                 && rule.leaf(view.model()).isPresent());
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
     }
 }

@@ -102,7 +102,9 @@ public final class GitOps implements AutoCloseable {
     /** Starts and stops the controllers of the repositories; none runs before it is asked for. */
     public synchronized Controller watcher() {
         isRunning = true;
-        return Periodic.onLeader("git-settings", LOOK, this::followSettings).startingNow();
+        return Periodic.onLeader("git-settings", LOOK, this::followSettings)
+                .startingNow()
+                .idleWhile(() -> true, services.targets().changes()::watchConfigurations);
     }
 
     /** A controller whose settings have changed is replaced. */

@@ -69,7 +69,9 @@ public final class Restorer implements AlarmSource {
 
     /** Its first round also renders the claims, so that the first write need not. */
     public Controller controller() {
-        return Periodic.onLeader("service-overrides", INTERVAL, this::poll).startingNow();
+        return Periodic.onLeader("service-overrides", INTERVAL, this::poll)
+                .startingNow()
+                .idleWhile(this::isIdle, kernel.targets().changes()::watchConfigurations);
     }
 
     private void poll() {
@@ -187,5 +189,12 @@ public final class Restorer implements AlarmSource {
                         .mendedAt("/targets/" + target));
             }
         });
+    }
+
+    @Override
+    public boolean isIdle() {
+        return hasPolled
+                && retries.isEmpty()
+                && catalogs.in(kernel.targets()).byTarget().isEmpty();
     }
 }

@@ -75,4 +75,9 @@ public record OutdatedAlarms(CatalogReader catalogs, Kernel kernel, Ownership ow
                     new Finding(OUTDATED.at(Resource.of(TargetId.SYSTEM, definition.entry())), Severity.MINOR, text));
         }
     }
+
+    @Override
+    public boolean isIdle() {
+        return catalogs.in(kernel.targets()).definitions().isEmpty();
+    }
 }

@@ -48,4 +48,9 @@ public record TemplateAlarms(CatalogReader catalogs, Targets targets, Models mod
                     .after(interval())); // a definition may be seen a moment before its model
         });
     }
+
+    @Override
+    public boolean isIdle() {
+        return catalogs.in(targets).definitions().isEmpty();
+    }
 }

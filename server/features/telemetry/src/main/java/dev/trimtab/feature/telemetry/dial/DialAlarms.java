@@ -111,4 +111,9 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
                 .map(view -> view.snapshot().target())
                 .toList();
     }
+
+    @Override
+    public boolean isIdle() {
+        return section.in(targets).dials().isEmpty();
+    }
 }

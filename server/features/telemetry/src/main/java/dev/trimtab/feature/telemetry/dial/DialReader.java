@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.connections.Loop;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -73,18 +74,28 @@ final class DialReader implements Controller {
 
     @Override
     public void run(Controller.Context context) throws InterruptedException {
-        do {
-            Bindings bindings = section.in(targets);
-            if (!bindings.dials().isEmpty() || !readings.isEmpty()) {
-                boolean isDue = !bindings.equals(polled) || !clock.instant().isBefore(due);
-                if (isDue) {
-                    poll(bindings);
-                }
-                show(isDue);
-                showStates();
+        Runnable unwatch = targets.changes().watchConfigurations(context.loop()::wake);
+        try {
+            context.loop().run(() -> {
+                tick();
+                context.succeeded();
+                return Loop.Pause.polling(TICK, readings.isEmpty());
+            });
+        } finally {
+            unwatch.run();
+        }
+    }
+
+    private void tick() {
+        Bindings bindings = section.in(targets);
+        if (!bindings.dials().isEmpty() || !readings.isEmpty()) {
+            boolean isDue = !bindings.equals(polled) || !clock.instant().isBefore(due);
+            if (isDue) {
+                poll(bindings);
             }
-            context.succeeded();
-        } while (context.sleep(TICK));
+            show(isDue);
+            showStates();
+        }
     }
 
     private void poll(Bindings bindings) {
