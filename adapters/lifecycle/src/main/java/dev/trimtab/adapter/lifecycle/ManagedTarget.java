@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.adapter.kit.LoopThread;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Sets;
@@ -376,9 +377,9 @@ final class ManagedTarget implements ClusterWorker.Host {
     }
 
     void close() {
-        List<Loop> loops = workers.values().stream().map(ClusterWorker::loop).toList();
-        loops.forEach(Loop::stop);
-        loops.forEach(Loop::join);
+        List<LoopThread> loops = workers.values().stream().map(ClusterWorker::loop).toList();
+        loops.forEach(LoopThread::stop);
+        loops.forEach(LoopThread::join);
         deployers.close();
     }
 }
