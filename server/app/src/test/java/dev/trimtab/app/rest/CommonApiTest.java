@@ -122,12 +122,12 @@ final class CommonApiTest {
     }
 
     @Test
-    void operationWithoutHandlerStopsTheStart() {
+    void operationWithoutHandlerFailsTheDocument() {
         var incomplete = new CommonApi();
         incomplete.add(ServerApi.GET_HEALTH);
 
         assertThatIllegalStateException()
-                .isThrownBy(incomplete::complete)
+                .isThrownBy(incomplete::text)
                 .withMessageContaining("getReady")
                 .withMessageNotContaining("getHealth");
     }

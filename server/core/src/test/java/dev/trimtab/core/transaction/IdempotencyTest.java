@@ -1,5 +1,8 @@
 package dev.trimtab.core.transaction;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.trimtab.core.candidate.Stopwatch;
+import org.jspecify.annotations.Nullable;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,7 +81,23 @@ class IdempotencyTest {
         return new Command(principal, List.of(operation), "", "key-1", Map.of(), false);
     }
 
-    @Test
+    @Test void observerHearsOfACommitOnceAndBeforeAnyReader() {
+ List<String> events = new CopyOnWriteArrayList<>();
+ CommitObserver observer = () -> new CommitObserver.Observation() {
+  @Override public void committed(long transaction) { events.add("committed " + transaction); }
+
+  @Override public void answered(List<Stopwatch.Stage> stages, long transaction, @Nullable Failure failure) { events.add("answered " + transaction); }
+ };
+ server.service().extend(new CommitPorts(List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(observer)));
+ server.targets().onSnapshot(snapshot -> events.add("shown " + snapshot.transaction()));
+
+ long index = commit(ADMIN, PEN).index();
+ commit(ADMIN, PEN);
+
+ assertThat(events).containsExactly("committed " + index, "shown " + index, "answered " + index, "answered 0");
+}
+
+@Test
     void reusedKeyWithAnotherChangeIsRefusedAlsoAfterARestart() {
         long first = commit(ADMIN, PEN).index();
 

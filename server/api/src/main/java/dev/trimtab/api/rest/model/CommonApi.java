@@ -71,7 +71,7 @@ public final class CommonApi {
         });
     }
 
-    byte[] text() {
+    public byte[] text() {
         return text.get().clone();
     }
 }
