@@ -16,7 +16,7 @@ final class Adoption {
                 || !held.amf().equals(wanted.amf())) {
             throw refusal(found, "another OPc, OP or AMF");
         }
-        if (!wanted.addresses().containsAll(held.addresses())) {
+        if (!wanted.addresses().containsAll(held.seenAs(wanted).addresses())) {
             throw refusal(found, "a fixed address or network that its device lacks");
         }
         if (held.sessions().size() > wanted.sessions().size()) {
@@ -40,10 +40,10 @@ final class Adoption {
         Subscriber wanted = Subscriber.of(object.body());
         Subscriber held = Subscriber.of(found);
         String imsi = object.key().name();
-        return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended()
+        return wanted.isServedBy(held) && wanted.isSuspended() == held.isSuspended()
                 ? "adopt subscriber " + imsi
                 : "adopt and change subscriber " + imsi + ", which " + (held.isSuspended() ? "is suspended and " : "")
-                        + "has " + held.sessions();
+                        + "has " + held.seenAs(wanted).service();
     }
 
     private static boolean isMasked(Subscriber wanted) {

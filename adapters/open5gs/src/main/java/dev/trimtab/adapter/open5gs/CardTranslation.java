@@ -90,9 +90,21 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
                 card.optionalText(MSISDN).orElse(""),
                 firstSqn);
         Subscriber subscriber =
-                Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions);
+                Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions, total(card, all), List.of());
+if (subscriber.isCapped()) {
+card.differs("imsi", "the total rate", ChangeEffects.CAPPED);
+}
         wanted.add(new WantedObject(
                 Subscriber.key(database, card.text("imsi")), database, card.path(), subscriber.body()));
+    }
+
+    /** A group that is switched off counts too, so that the other sessions keep their limit. */
+    private static Limit total(ConfigNode card, List<Service> all) {
+        Limit total = Limit.highest(all.stream().map(Service::total));
+        if (all.stream().map(Service::total).anyMatch(own -> !own.choose(total, own).equals(own))) {
+            card.differs("imsi", "the highest total rate", "The groups of its device differ in open5gs/subscriber-mbr.");
+        }
+        return total;
     }
 
     private static String hex(ConfigNode keys, String leaf, String otherwise) {
@@ -136,7 +148,7 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
         }
     }
 
-    private static List<Number> quality(Session session) {
-        return List.of(session.qci(), session.arp(), session.uplink(), session.downlink());
+    private static List<Object> quality(Session session) {
+        return List.of(session.qci(), session.arp(), session.rate());
     }
 }

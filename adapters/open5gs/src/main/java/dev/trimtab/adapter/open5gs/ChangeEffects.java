@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
@@ -21,6 +22,8 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
     static final String SESSION_LASTS =
             "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
 
+    static final String CAPPED = "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
+
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();
         Set<ObjectKey> relocated = relocated();
@@ -29,11 +32,11 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                     && Open5gsClient.isSubscriber(before)
                     && !relocated.contains(before.key())) {
                 effects.add(
-                        effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
+                        effect(before, "deletes the subscriber %s"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
                     && Subscriber.of(after.body()).sessions().size()
                             < Subscriber.of(before.body()).sessions().size()) {
-                effects.add(effect(before, "deletes a session of the subscriber %s, with its PCC rules"));
+                effects.add(effect(before, "deletes a session of the subscriber %s"));
             }
         }
         return effects;
@@ -51,7 +54,31 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                 database.toString(), DestructiveEffect.Kind.DELETE, object.origin(), text.formatted(imsi));
     }
 
+    /** Where a subscriber will not get what its groups seem to say. */
+    private static Stream<String> surprises(ObjectChange change) {
+        if (!(change instanceof ObjectChange.Updated(WantedObject was, WantedObject now))) {
+            return Stream.of();
+        }
+        Subscriber before = Subscriber.of(was.body());
+        Subscriber after = Subscriber.of(now.body());
+        List<String> found = new ArrayList<>();
+        if (after.isCapped() && !(after.total().equals(before.total()) && after.highestRate().equals(before.highestRate()))) {
+            found.add(CAPPED);
+        }
+        boolean dropsOption = after.sessions().stream().anyMatch(session -> session.in(before.sessions())
+                .map(List::of).orElseGet(() -> before.sessions().stream().filter(one -> one.in(after.sessions()).isEmpty()).toList())
+                .stream().anyMatch(one -> !one.options().within(session.options()).equals(one.options())));
+        if (dropsOption || !after.total().choose(before.total(), Limit.NONE).equals(before.total())) {
+            found.add("Where a group no longer sets an option under open5gs, each subscriber has its original value. To remove PCC rules, keep pcc-rules and empty it.");
+        }
+        return found.stream();
+    }
+
     List<String> warnings() {
+        return Stream.concat(ofDelivery().stream(), changes.stream().flatMap(ChangeEffects::surprises).distinct()).toList();
+    }
+
+    private List<String> ofDelivery() {
         if (!relocated().isEmpty()) {
             return List.of(
                     "The new endpoint must have the subscribers already. If it is another database, the old one keeps its documents, unmanaged.");

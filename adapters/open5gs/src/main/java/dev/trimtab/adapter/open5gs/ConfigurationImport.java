@@ -1,5 +1,10 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.function.Predicate;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
@@ -23,11 +28,26 @@ final class ConfigurationImport {
     private static final int LISTED_MAX = 1000;
 
     private final ObjectNode configuration;
+    private final List<WantedObject> configured;
     private final Map<URI, List<SiteImport>> sites = new LinkedHashMap<>();
+
+    /** The documents that can be read, and why the others cannot. */
+    private final Map<ObjectKey, Subscriber> documents = new HashMap<>();
+
+    private final Map<ObjectKey, String> unreadable = new HashMap<>();
+
+    /** For every document, what it has that the model does not describe. */
+    private final Map<ObjectKey, List<String>> undescribed = new LinkedHashMap<>();
+
+    /** Equal options of many subscribers are in memory once. */
+    private final Map<SessionOptions, SessionOptions> options = new HashMap<>();
+
     private final List<Violation> leftOut = new ArrayList<>();
 
     /** How many subscribers each sentence is about. */
     private final Map<String, Integer> counts = new TreeMap<>();
+
+    private final Map<String, String> examples = new HashMap<>();
 
     /** A document that the model cannot describe, so that writing the import back would change it. */
     static final class MisfitException extends Exception {
@@ -38,9 +58,13 @@ final class ConfigurationImport {
         }
     }
 
-    ConfigurationImport(ObjectNode present) {
+    ConfigurationImport(ObjectNode present) throws BackendRefusedException {
         configuration = present.deepCopy();
-        ConfigNode root = ConfigNode.root(present);
+        configured = Open5gsTranslation.subscribers(present);
+    }
+
+    private void readSites() {
+        ConfigNode root = ConfigNode.root(configuration.deepCopy());
         List<ConfigNode> entries = root.entries(Core.SITES, "site-id");
         for (int i = 0; i < entries.size(); i++) {
             Core core = Core.find(entries.get(i)).orElse(null);
@@ -57,52 +81,43 @@ final class ConfigurationImport {
         }
     }
 
-    Set<URI> databases() {
-        return sites.keySet();
+    List<URI> databases() {
+        return ConfigNode.root(configuration).entries(Core.SITES, "site-id").stream()
+                .flatMap(site -> Core.find(site).stream()).flatMap(core -> core.addresses().stream()).distinct().toList();
     }
 
-    /** @param configured what the configuration says of this subscriber already; null for nothing */
-    void add(URI database, SubscriberDocument found, @Nullable WantedObject configured) {
+    void add(URI database, SubscriberDocument found) {
+        ObjectKey key = Subscriber.key(database, found.imsi());
+        undescribed.put(key, Undescribed.of(found.document()));
         try {
-            Subscriber held = found.read();
-            if (configured != null && Subscriber.of(configured.body()).isHeldBy(held)) {
-                return;
-            }
-            List<SiteImport> candidates = sites.getOrDefault(database, List.of());
-            Optional<SiteImport> site = candidates.stream()
-                    .filter(one -> one.has(found.imsi()))
-                    .findFirst()
-                    .or(() -> candidates.stream()
-                            .filter(one -> one.fits(found.imsi()))
-                            .findFirst());
-            if (site.isEmpty()) {
-                count("subscribers whose IMSI fits the imsi-definition of no site");
-                return;
-            }
-            if (Fields.number(found.document(), "subscriber_status") != 0) {
-                throw new MisfitException(
-                        "subscriber_status bars it in 4G only, which the model cannot say; set that to 0, import, and suspend the card");
-            }
-            site.get().add(database, found.imsi(), held, found.secrets());
-            countUndescribed(found.document());
-        } catch (SubscriberDocument.UnreadableException | MisfitException e) {
-            leaveOut("subscriber " + found.imsi(), String.valueOf(e.getMessage()));
+            documents.put(key, found.read().mapOptions(own -> options.computeIfAbsent(own, _ -> own)));
+        } catch (SubscriberDocument.UnreadableException e) {
+            unreadable.put(key, String.valueOf(e.getMessage()));
         }
     }
 
-    private void countUndescribed(BsonDocument document) {
-        List<BsonDocument> sessions = Fields.array(document, "slice").stream()
-                .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream())
-                .map(BsonValue::asDocument)
-                .toList();
-        if (sessions.stream()
-                .anyMatch(session -> !Fields.array(session, "pcc_rule").isEmpty())) {
-            count("PCC rules, which stay in the database; subscribers that have some");
-        }
-        if (sessions.stream()
-                .anyMatch(session ->
-                        !Fields.text(Fields.document(session, "ue"), "ipv6").isEmpty())) {
-            count("fixed IPv6 addresses, which stay in the database; subscribers that have one");
+    /** Whether the configuration has all that is a card's or a device's own, and its groups fit. */
+    private static boolean describes(Subscriber wanted, Subscriber held) {
+        return wanted.isHeldBy(held) && wanted.msisdn().equals(held.msisdn()) && wanted.addresses().equals(held.addresses());
+    }
+
+    private void take(ObjectKey key, List<String> rest) {
+        String imsi = key.name();
+        List<SiteImport> candidates = sites.getOrDefault(key.endpoint(), List.of());
+        Optional<SiteImport> site = candidates.stream().filter(one -> one.has(imsi)).findFirst()
+                .or(() -> candidates.stream().filter(one -> one.fits(imsi)).findFirst());
+        Subscriber held = documents.get(key);
+        try {
+            if (held == null) {
+                leaveOut("subscriber " + imsi, unreadable.getOrDefault(key, ""));
+            } else if (site.isEmpty()) {
+                count("subscribers whose IMSI fits the imsi-definition of no site");
+            } else {
+                site.get().add(key.endpoint(), imsi, held, Objects.requireNonNull(held.secrets()));
+                rest.forEach(text -> count(text + "; subscribers such as " + examples.computeIfAbsent(text, _ -> imsi)));
+            }
+        } catch (MisfitException e) {
+            leaveOut("subscriber " + imsi, String.valueOf(e.getMessage()));
         }
     }
 
@@ -122,7 +137,22 @@ final class ConfigurationImport {
         return new Violation(Path.parse("/site/sim-card"), "open5gs", null, text, null);
     }
 
-    Inspector.Discovery discovery() {
+    /** @param wasDelivered tells a document that somebody has deleted from one that is still to be written */
+    Inspector.Discovery discovery(Predicate<ObjectKey> wasDelivered) throws BackendRefusedException {
+        List<String> incomplete = new GroupCompletion(configuration, configured, documents, unreadable.keySet()).complete();
+        readSites();
+        for (WantedObject object : Open5gsTranslation.subscribers(configuration)) {
+            ObjectKey key = object.key();
+            Subscriber held = documents.get(key);
+            if (held != null && describes(Subscriber.of(object.body()), held)) {
+                undescribed.remove(key);
+            } else if (!undescribed.containsKey(key) && wasDelivered.test(key)) {
+                sites.getOrDefault(key.endpoint(), List.of()).forEach(site -> site.remove(key.endpoint(), key.name()));
+                leaveOut("subscriber " + key.name(), "the database no longer has it, so its device leaves its groups; the card stays");
+            }
+        }
+        undescribed.forEach(this::take);
+        incomplete.forEach(text -> leftOut.add(note(text)));
         List<Violation> all = new ArrayList<>(leftOut);
         counts.forEach((sentence, count) -> all.add(note(sentence + ": " + count)));
         return new Inspector.Discovery(configuration, all, Set.of());

@@ -170,12 +170,8 @@ final class Database implements AutoCloseable {
     /** The IMSIs of those who have a fixed address. */
     Map<String, Set<String>> holders(Collection<String> addresses) throws BackendException {
         Map<String, Set<String>> holders = new HashMap<>();
-        for (BsonDocument document : find(SUBSCRIBERS, Filters.in("slice.session.ue.ipv4", addresses))) {
-            Fields.array(document, "slice").stream()
-                    .filter(BsonValue::isDocument)
-                    .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream())
-                    .filter(BsonValue::isDocument)
-                    .map(session -> Fields.text(Fields.document(session.asDocument(), "ue"), "ipv4"))
+        for (BsonDocument document : find(SUBSCRIBERS, Filters.or(Filters.in("slice.session.ue.ipv4", addresses), Filters.in("slice.session.ue.addr", addresses)))) {
+SubscriberDocument.sessionEntries(document).map(SubscriberDocument::address)
                     .forEach(fixed -> holders.computeIfAbsent(fixed, _ -> new HashSet<>())
                             .add(SubscriberDocument.imsiOf(document)));
         }

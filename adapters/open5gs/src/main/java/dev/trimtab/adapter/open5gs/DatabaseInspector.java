@@ -134,9 +134,9 @@ final class DatabaseInspector implements Inspector {
                     held.isSuspended() ? "suspended" : "active",
                     wanted.isSuspended() ? "suspended" : "active"));
         }
-        if (!held.sessions().equals(wanted.sessions())) {
+        if (!wanted.isServedBy(held)) {
             return Optional.of(difference(
-                    object, held.sessions().toString(), wanted.sessions().toString()));
+                    object, held.seenAs(wanted).service(), wanted.service()));
         }
         return wanted.isHeldBy(held)
                 ? Optional.empty()
@@ -165,7 +165,6 @@ final class DatabaseInspector implements Inspector {
     public Discovery discover(TargetId target, JsonNode present) throws BackendException {
         TargetClient client = clients.apply(target);
         client.configure(ConfigNode.root(present));
-        Map<URI, Map<String, WantedObject>> configured = subscribers(present);
         var result = new ConfigurationImport((ObjectNode) present);
         if (result.databases().isEmpty()) {
             throw new BackendRefusedException(
@@ -176,15 +175,12 @@ final class DatabaseInspector implements Inspector {
             for (List<String> imsis : Database.portions(imsis(client, database, result))) {
                 for (SubscriberDocument found : database.read(imsis).values()) {
                     if (found.exists()) {
-                        result.add(
-                                address,
-                                found,
-                                configured.getOrDefault(address, Map.of()).get(found.imsi()));
+result.add(address, found);
                     }
                 }
             }
         }
-        return result.discovery();
+        return result.discovery(client::wasDelivered);
     }
 
     /** Somebody waits for the import, so a database that is down is a refusal and not retried. */

@@ -15,6 +15,10 @@ final class Fields {
         return holder.get(name) instanceof BsonInt32 number ? number.getValue() : 0;
     }
 
+    static boolean isFromOneTo(int most, BsonDocument holder, String name) {
+        return number(holder, name) >= 1 && number(holder, name) <= most;
+    }
+
     static String text(BsonDocument holder, String name) {
         return holder.get(name) instanceof BsonString text ? text.getValue() : "";
     }

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
 import java.net.URI;
@@ -33,7 +36,14 @@ final class GroupImport {
     /** The groups that each device was in before the import. */
     private final Map<String, List<String>> memberships = new HashMap<>();
 
-    private record Settings(URI database, Session session, String domain) {}
+    /** The devices that the import has put into an enabled group. */
+    private final Set<String> enabled = new HashSet<>();
+
+    private record Settings(URI database, Session session, Limit total, String domain) {
+        static Settings of(Service service) {
+            return new Settings(service.database(), service.session(), service.total(), service.domain());
+        }
+    }
 
     GroupImport(ObjectNode configuration, ObjectNode site, Core core, Map<String, Service> services) {
         this.core = core;
@@ -45,7 +55,7 @@ final class GroupImport {
         services.forEach((group, service) -> {
             if (service.isEnabled()) {
                 groupsBySettings.putIfAbsent(
-                        new Settings(service.database(), service.session(), service.domain()), group);
+                        Settings.of(service), group);
             }
             members(group)
                     .all()
@@ -66,10 +76,13 @@ final class GroupImport {
     /** Whether a device is in groups, and has service from none of them. */
     boolean disables(String device) {
         List<String> own = memberships.getOrDefault(device, List.of());
-        return !own.isEmpty()
+        return !own.isEmpty() && !enabled.contains(device)
                 && own.stream()
-                        .noneMatch(group -> service(group).isEnabled()
-                                && members(group).get(device).path("enable").asBoolean(true));
+                        .noneMatch(group -> serves(group, device));
+    }
+
+    private boolean serves(String group, String device) {
+        return service(group).isEnabled() && members(group).get(device).path("enable").asBoolean(true);
     }
 
     boolean isInPool(String address) {
@@ -82,31 +95,93 @@ final class GroupImport {
                                 .overlaps(Ipv4Range.of(address)));
     }
 
+    private List<String> groupsOf(URI database, String device) {
+        return memberships.getOrDefault(device, List.of()).stream().filter(group -> service(group).database().equals(database)).toList();
+    }
+
     /** Takes a device out of its groups at a database, and answers their IP domains. */
     Set<String> leave(URI database, String device) {
-        List<String> left = memberships.getOrDefault(device, List.of()).stream()
-                .filter(group -> service(group).database().equals(database))
-                .toList();
+        return leave(device, groupsOf(database, device));
+    }
+
+    private Set<String> leave(String device, List<String> left) {
         left.forEach(group -> members(group).remove(device));
-        memberships.computeIfPresent(
-                device,
-                (_, own) -> own.stream().filter(group -> !left.contains(group)).toList());
+        memberships.computeIfPresent(device, (_, own) -> own.stream().filter(group -> !left.contains(group)).toList());
         return left.stream().map(group -> service(group).domain()).collect(Collectors.toSet());
     }
 
     /**
-     * Puts a device into the group that gives it this session, and answers the group's IP domain.
+     * The IP domains of a device after an import.
      *
-     * @param earlier the IP domains that the device had
+     * @param left those of the groups that it has left
      */
-    String join(URI database, String device, Session session, Set<String> earlier) {
-        var settings = new Settings(database, session.withoutAddresses(), domain(database, session, earlier));
-        members(groupsBySettings.computeIfAbsent(settings, this::addGroup)).add(device);
-        return settings.domain;
+    record Domains(Set<String> left, Map<Session, String> bySession) {}
+
+    /** Puts a device into groups that give it its document. It stays in those that fit, and in those that are switched off. */
+    Domains join(URI database, String device, Subscriber held) {
+        List<String> own = groupsOf(database, device);
+        Set<String> earlier = own.stream().map(group -> service(group).domain()).collect(Collectors.toSet());
+        List<String> paused = own.stream().filter(group -> !serves(group, device) && !disables(device)
+                && service(group).session().in(held.sessions()).isEmpty()).toList();
+        Map<Session, Settings> exact = new LinkedHashMap<>();
+        Map<Settings, String> usable = new LinkedHashMap<>();
+        own.stream().filter(group -> serves(group, device) || disables(device)).forEach(group -> usable.put(Settings.of(service(group)), group));
+        for (Session session : Subscriber.inOrder(held.sessions())) {
+            exact.put(session, new Settings(database, session.withoutAddresses(), total(held, session), domain(database, session, earlier)));
+        }
+        Map<Session, Settings> near = new LinkedHashMap<>(exact);
+        near.replaceAll((session, settings) -> nearest(held, session, settings, usable.keySet()));
+        Map<Session, Settings> chosen = give(held, near, paused) ? near : exact;
+        if (disables(device) && !usable.keySet().containsAll(chosen.values())) {
+            usable.clear(); // beside an enabled group, a disabled one gives no session
+        }
+        List<String> next = new ArrayList<>(give(held, chosen, paused) ? paused : List.of());
+        Map<Session, String> bySession = new LinkedHashMap<>();
+        chosen.forEach((session, settings) -> {
+            next.add(Objects.requireNonNullElseGet(usable.get(settings), () -> groupsBySettings.computeIfAbsent(settings, this::addGroup)));
+            bySession.put(session, settings.domain);
+        });
+        List<String> kept = next.stream().filter(group -> paused.contains(group) || usable.containsValue(group)).toList();
+        Set<String> left = leave(device, own.stream().filter(group -> !kept.contains(group)).toList());
+        for (String group : next) {
+            if (!kept.contains(group)) {
+                members(group).add(device);
+                enabled.add(device);
+            }
+        }
+        return new Domains(left, bySession);
     }
 
-    /** One with the DNN and the fixed address; of several, the device's earlier one, or else one that has a group with these settings. */
+    /** The total rate is in the group of the first session, and in that of a session which has no other limit. */
+    static Limit total(Subscriber held, Session session) {
+        return session.options().order() == 1 || !session.rate().isComplete() ? held.total() : Limit.NONE;
+    }
+
+    /** Those of a group of the device that still fits, or else of one that would give a new card the same. */
+    private Settings nearest(Subscriber held, Session session, Settings exact, Set<Settings> own) {
+        Subscriber alone = held.with(List.of(session.withoutAddresses()), held.total());
+        Stream<Settings> alike = services.values().stream().filter(Service::isEnabled).map(Settings::of)
+                .filter(one -> !groupsBySettings.containsKey(exact)
+                        && one.database.equals(exact.database)
+                        && one.session.options().withDefaults().equals(session.options())
+                        && (one.total.equals(exact.total) || held.total().equals(held.highestRate())));
+        return Stream.concat(own.stream(), alike)
+                .filter(one -> one.domain.equals(exact.domain)
+                        && Stream.of(one.total, one.total.choose(one.total, held.total()))
+                                .anyMatch(total -> alone.with(List.of(one.session), total).isServedBy(alone)))
+                .findFirst().orElse(exact);
+    }
+
+    /** Whether these groups together give a document its order and its total rate too. */
+    private boolean give(Subscriber held, Map<Session, Settings> chosen, List<String> paused) {
+        List<Session> sessions = new ArrayList<>();
+        chosen.forEach((session, settings) -> sessions.add(settings.session.at(session.address(), session.networks())));
+        return held.with(sessions, Limit.highest(Stream.concat(chosen.values().stream().map(Settings::total), paused.stream().map(group -> service(group).total())))).isServedBy(held);
+    }
+
+    /** One with the DNN and the fixed address; of several, the device's earlier one, or else one that has a group with this session. */
     private String domain(URI database, Session session, Set<String> earlier) {
+        Session plain = session.withoutAddresses().with(SessionOptions.NONE);
         List<String> fitting = domains.all().stream()
                 .filter(domain -> domain.path("dnn").asText().equals(session.dnn())
                         && (session.address().isEmpty()
@@ -118,8 +193,7 @@ final class GroupImport {
                 .filter(earlier::contains)
                 .findFirst()
                 .or(() -> fitting.stream()
-                        .filter(domain -> groupsBySettings.containsKey(
-                                new Settings(database, session.withoutAddresses(), domain)))
+                        .filter(domain -> fitting.size() == 1 || groupsBySettings.keySet().stream().anyMatch(one -> one.domain.equals(domain) && one.database.equals(database) && one.session.with(SessionOptions.NONE).equals(plain)))
                         .findFirst())
                 .orElseGet(() -> fitting.isEmpty() ? addDomain(session) : fitting.getFirst());
     }
@@ -146,8 +220,11 @@ final class GroupImport {
                 .put("ip-domain", settings.domain)
                 .put("traffic-class", trafficClass(session));
         group.putObject("mbr")
-                .put("uplink", Long.toString(session.uplink()))
-                .put("downlink", Long.toString(session.downlink()));
+                .put("uplink", Long.toString(session.rate().uplink()))
+                .put("downlink", Long.toString(session.rate().downlink()));
+        ObjectNode options = session.options().json().deepCopy();
+ settings.total.putInto(options, Service.TOTAL);
+ group.set(SessionOptions.CONTAINER, options);
         String id = group.path("device-group-id").asText();
         slice(settings.database, session)
                 .withArrayProperty("device-group")

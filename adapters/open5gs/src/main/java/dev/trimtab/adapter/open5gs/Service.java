@@ -2,6 +2,7 @@ package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.plugin.aether.v2_1.QosClasses;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
@@ -15,13 +16,15 @@ import java.util.function.BiConsumer;
  * @param isEnabled whether the group is enabled in the slice, and the device in the group
  * @param domain the identifier of the group's IP domain
  * @param hasPoolRange whether that domain keeps addresses free for devices with a fixed one
+ * @param total the limit of all sessions of a device together
  */
-record Service(URI database, boolean is4g, boolean isEnabled, String domain, boolean hasPoolRange, Session session) {
+record Service(URI database, boolean is4g, boolean isEnabled, String domain, boolean hasPoolRange, Session session, Limit total) {
+    static final String TOTAL = "subscriber-mbr";
+
     /** Those of the WebUI, for a traffic class without figures. */
     private static final int DEFAULT_QCI = 9;
 
     private static final int DEFAULT_ARP = 8;
-    private static final int GUARANTEED_QCI_MAX = 4;
 
     /**
      * The services of a site, by the identifiers of their groups.
@@ -62,7 +65,7 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                                         use.isOn("enable"),
                                         group.key("ip-domain"),
                                         domain.has(Unsupported.POOL_RANGE),
-                                        session(configuration, slice, group, domain)));
+                                        session(configuration, slice, group, domain), total(group)));
                     } else {
                         group.notNeeded("It is disabled in its slice, and has no IP domain.");
                     }
@@ -86,36 +89,32 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
             quality.notSent(leaf, "Open5GS has no such field: the 5QI implies it.");
         }
         int qci = quality.number("qci", DEFAULT_QCI);
-        if (qci <= GUARANTEED_QCI_MAX) {
+        if (QosClasses.isGuaranteed(qci)) {
             group.differs(
                     "traffic-class",
                     "no guaranteed bit rate",
-                    "The default flow of a session has no guaranteed bit rate, which 5QI 1 to 4 need.");
+                    "The default flow of a session has no guaranteed bit rate, which this 5QI needs.");
         }
-        ConfigNode mbr = group.container("mbr");
+        Limit rate = Rates.of(group.container("mbr"), total(group));
+        if (rate.equals(Limit.NONE) && generation(slice).equals("5g")) {
+            group.differs("mbr", "a session in 4G only", "In 5G, Open5GS skips a session without a bit rate.");
+        }
         return new Session(
                 slice.hexadecimal("sst"),
                 slice.hexadecimal("sd"),
                 domain.text("dnn"),
                 qci,
                 quality.number("arp", DEFAULT_ARP),
-                rate(mbr, "uplink"),
-                rate(mbr, "downlink"),
-                "",
+                rate, SessionOptions.of(group.container(SessionOptions.CONTAINER)),                "",
                 List.of());
     }
 
-    private static long rate(ConfigNode mbr, String direction) throws UntranslatableException {
-        long rate = mbr.unsigned(direction, BigInteger.valueOf(Rates.MAX)).longValue();
-        if (!Rates.isExact(rate)) {
-            throw new UntranslatableException(
-                    mbr.path().child(direction), Long.toString(rate), "Open5GS takes whole kbit/s, from 1000 bit/s");
-        }
-        return rate;
+    private static Limit total(ConfigNode group) throws UntranslatableException {
+        return Rates.of(group.container(SessionOptions.CONTAINER).container(TOTAL));
     }
 
     Service disabled() {
-        return new Service(database, is4g, false, domain, hasPoolRange, session);
+        return new Service(database, is4g, false, domain, hasPoolRange, session, total);
     }
 
     /** With the fixed address that a device has in this domain. */
@@ -131,7 +130,7 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                         isEnabled,
                         domain,
                         hasPoolRange,
-                        session.at(fixed.optionalText("address").orElse(""), networks));
+                        session.at(fixed.optionalText("address").orElse(""), networks), total);
             }
         }
         return this;

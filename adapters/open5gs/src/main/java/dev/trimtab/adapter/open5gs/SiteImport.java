@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
@@ -80,18 +81,19 @@ final class SiteImport {
                                                 device.path("device-id").asText()))),
                 "it has service in the database, but not in the configuration; an import switches no card on. To take it over, make the card active first");
         checkKeys(secrets, held.amf());
+        require(held.total().isComplete() && held.total().isExact(), "a bit rate of its total ambr is missing, no int32, or no whole kbit/s");
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());
 
         card = card == null ? cards.add("sim-" + imsi).put("imsi", imsi) : card;
         setKeys(card, secrets, held.amf());
-        if (held.isSuspended()) {
-            card.put(CardTranslation.STATUS, "suspended");
-        }
         device = device == null
                 ? devices.add("sim-" + imsi).put("sim-card", card.path("sim-id").asText())
                 : device;
-        setGroups(database, device, held.sessions());
+        setGroups(database, device, held);
+        if (held.isSuspended() && !(status.equals("active") && (!isEnabled || groups.disables(device.path("device-id").asText())))) {
+            card.put(CardTranslation.STATUS, "suspended");
+        }
         if (!site.has("imsi-definition")) {
             site.putObject("imsi-definition")
                     .put("mcc", imsi.substring(0, 3))
@@ -107,7 +109,7 @@ final class SiteImport {
                         && KEY.matcher(secrets.opc() + secrets.op()).matches(),
                 "k, and opc or op, need 32 hexadecimal digits each");
         require(amf.matches("[0-9a-f]{4}"), "amf needs 4 hexadecimal digits");
-        require(secrets.msisdn().matches("(\\d{5,15})?"), "an MSISDN needs 5 to 15 digits");
+        require(secrets.msisdn().matches("(\\d{1,15})?"), "an MSISDN needs 1 to 15 digits");
     }
 
     private void checkSessions(List<Session> sessions, String device) throws MisfitException {
@@ -119,11 +121,11 @@ final class SiteImport {
         for (Session session : sessions) {
             String of = " of " + session.dnn();
             require(session.dnn().matches("\\p{Print}{1,32}"), "a DNN needs 1 to 32 printable ASCII characters");
-            require(session.qci() >= 1 && session.qci() <= 32, "the 5QI" + of + " is no int32 from 1 to 32");
-            require(session.arp() >= 1 && session.arp() <= 15, "the ARP" + of + " is no int32 from 1 to 15");
+            require(session.qci() >= 1 && session.qci() <= Session.QCI_MAX, "the 5QI" + of + " is no int32 from 1 to 255");
+            require(session.arp() >= 1 && session.arp() <= Session.ARP_MAX, "the ARP" + of + " is no int32 from 1 to 15");
             require(
-                    Rates.isExact(session.uplink()) && Rates.isExact(session.downlink()),
-                    "a bit rate" + of + " is missing, no int32, or no whole kbit/s");
+                    session.rate().isExact(),
+                    "a bit rate" + of + " is no whole kbit/s");
             if (!session.address().isEmpty()) {
                 require(ADDRESS.matcher(session.address()).matches(), "the fixed address" + of + " is no IPv4 address");
                 require(
@@ -188,13 +190,30 @@ final class SiteImport {
         }
     }
 
-    private void setGroups(URI database, ObjectNode device, List<Session> sessions) {
-        String id = device.path("device-id").asText();
-        Set<String> left = groups.leave(database, id);
+    /** Takes the device of a card out of its groups at a database, and frees its fixed addresses there. */
+    void remove(URI database, String imsi) {
+        ObjectNode card = cardsByImsi.get(imsi);
+        ObjectNode device = card == null ? null : devicesByCard.get(card.path("sim-id").asText());
+        if (device != null) {
+            forgetAddresses(device);
+            groups.leave(database, device.path("device-id").asText()).forEach(new EntryList(device, DeviceAccounting.FIXED, "ip-domain")::remove);
+            noteAddresses(device);
+        }
+    }
+
+    private void forgetAddresses(ObjectNode device) {
+        JsonNode fixed = device.path(DeviceAccounting.FIXED);
+        fixed.findValuesAsText("address").forEach(addresses::remove);
+        fixed.findValuesAsText("prefix").forEach(prefix -> networks.remove(Ipv4Range.of(prefix)));
+    }
+
+    private void setGroups(URI database, ObjectNode device, Subscriber held) {
+        forgetAddresses(device);
+        GroupImport.Domains domains = groups.join(database, device.path("device-id").asText(), held);
         var fixed = new EntryList(device, DeviceAccounting.FIXED, "ip-domain");
-        left.forEach(fixed::remove);
-        for (Session session : sessions) {
-            String domain = groups.join(database, id, session, left);
+        domains.left().forEach(fixed::remove);
+        for (Session session : held.sessions()) {
+            String domain = Objects.requireNonNull(domains.bySession().get(session));
             fixed.remove(domain);
             if (!session.equals(session.withoutAddresses())) {
                 ObjectNode entry = fixed.add(domain);

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.Collection;
 import com.google.common.collect.Sets;
 import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.Filters;
@@ -184,6 +185,9 @@ final class SubscriberBatch implements Batch {
         }
         shared.context().fence().check();
         shared.numbers().keep(database, own);
+        Baselines baselines = Baselines.of(database, own);
+        own.forEach(found -> baselines.delete(found, accepted(found.imsi()).orElse(null)));
+        save(baselines);
         remove(database, own.stream().map(found -> found.document().get("_id")).toList());
     }
 
@@ -213,11 +217,13 @@ final class SubscriberBatch implements Batch {
         List<String> missing = new ArrayList<>();
         Map<String, Long> elsewhere = client.numbersElsewhere(
                 address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
-        for (SubscriberDocument found : client.documents(database, imsis).values()) {
+        Collection<SubscriberDocument> documents = client.documents(database, imsis).values();
+        Baselines baselines = Baselines.of(database, documents);
+        for (SubscriberDocument found : documents) {
             Subscriber wanted = wanted(found.imsi());
             if (found.exists()) {
                 try {
-                    update(found, wanted).ifPresent(updates::add);
+                    update(found, wanted, baselines).ifPresent(updates::add);
                     DocumentWrites.raise(found, elsewhere).ifPresent(updates::add);
                     if (!wanted.isSuspended()) {
                         leftovers.addAll(found.leftovers());
@@ -231,6 +237,7 @@ final class SubscriberBatch implements Batch {
                 missing.add(found.imsi());
             }
         }
+        save(baselines);
         remove(database, leftovers);
         write(database, updates);
         if (!missing.isEmpty()) {
@@ -238,10 +245,10 @@ final class SubscriberBatch implements Batch {
         }
     }
 
-    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted)
+    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted, Baselines baselines)
             throws BackendException {
         Optional<Subscriber> accepted = accepted(found.imsi());
-        boolean isRepair = accepted.filter(before -> before.isHeldBy(wanted) && wanted.isHeldBy(before))
+        boolean isRepair = accepted.filter(before -> before.agreesWith(wanted) && wanted.agreesWith(before))
                 .isPresent();
         Subscriber held;
         try {
@@ -255,7 +262,8 @@ final class SubscriberBatch implements Batch {
         if (accepted.isEmpty()) {
             Adoption.requireSameCard(found, wanted); // it may have appeared since the kit looked
         }
-        Subscriber next = keepsDrift(found.imsi()) ? wanted.onto(held, accepted.orElseThrow()) : wanted;
+        Baselines.Next planned = baselines.update(found, held, accepted.orElse(null), wanted, keepsDrift(found.imsi()));
+        Subscriber next = planned.subscriber();
         if (isRepair && next.secrets() == null && !(next.keys().equals(held.keys()) && next.hasMsisdnOf(held))) {
             throw awaitingKeys();
         }
@@ -268,13 +276,13 @@ final class SubscriberBatch implements Batch {
                     ChangeEffects.SESSION_LASTS,
                     "the session that it has, if any",
                     true));
-        } else if (!wanted.isHeldBy(next)) {
+        } else if (!wanted.agreesWith(next)) {
             noteDrift(found.imsi());
         }
         return DocumentWrites.update(
                 found,
                 held,
-                next,
+                planned,
                 accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
     }
 
@@ -284,15 +292,22 @@ final class SubscriberBatch implements Batch {
             first.put(secrets(imsi).card(imsi), secrets(imsi).firstSqn());
         }
         Map<String, Long> numbers = shared.numbers().next(database, first);
+        var baselines = new Baselines(database, first.keySet());
         List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
         for (String imsi : imsis) {
             Secrets secrets = secrets(imsi);
             inserts.add(DocumentWrites.insert(
-                    imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi)))));
+                    imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi))), baselines.insert(secrets.card(imsi), wanted(imsi))));
         }
+        save(baselines);
         write(database, inserts);
         shared.numbers().raise(numbers);
         shared.owners().identify(database); // the first insert makes the collection
+    }
+
+    private void save(Baselines baselines) throws BackendException {
+        shared.context().fence().check();
+        baselines.save();
     }
 
     private Secrets secrets(String imsi) throws BackendUnavailableException {

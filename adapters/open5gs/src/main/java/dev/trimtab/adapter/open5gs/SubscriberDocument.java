@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
     /** Before the IMSI of a suspended card, so that no network function finds it. The 5G core ignores {@code subscriber_status}. */
     static final String SUSPENDED = "suspended-";
 
-    private static final Set<String> OF_THE_CORE =
+    static final Set<String> OF_THE_CORE =
             Set.of("_id", "imsi", "imeisv", "mme_host", "mme_realm", "mme_timestamp", "purge_flag");
     private static final Pattern SD = Pattern.compile("(0x)?[0-9a-fA-F]{1,6}");
 
@@ -75,7 +76,27 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
         if (!document().isDocument("security")) {
             throw new UnreadableException("it has no field security");
         }
-        return Subscriber.of(secrets(), hex("amf"), !isActive(), sessions());
+        if (document().containsKey("pdn") && !document().containsKey("slice")) {
+            throw new UnreadableException("it has the field pdn of Open5GS before 2.2.0, which misc/db/python/SchemaUpdater.py of Open5GS converts");
+        }
+        return Subscriber.of(secrets(), hex("amf"), !isActive(), sessions(), Rates.read(document(), "ambr"),
+                sessionEntries(document()).map(SubscriberDocument::oldAddress).filter(address -> !address.isEmpty()).toList());
+    }
+
+    static Stream<BsonDocument> sessionEntries(BsonDocument document) {
+        return Fields.array(document, "slice").stream().filter(BsonValue::isDocument)
+                .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream()).filter(BsonValue::isDocument).map(BsonValue::asDocument);
+    }
+
+    /** The fixed IPv4 address of a session; empty for none. */
+    static String address(BsonDocument session) {
+        return Fields.text(Fields.document(session, "ue"), "ipv4") + oldAddress(session);
+    }
+
+    /** Open5GS 2.7.0 has renamed {@code addr} to {@code ipv4}. Empty if the session has the new field. */
+    private static String oldAddress(BsonDocument session) {
+        BsonDocument ue = Fields.document(session, "ue");
+        return Fields.text(ue, "ipv4").isEmpty() ? Fields.text(ue, "addr") : "";
     }
 
     /** As {@link #read}, for a change that needs the document. */
@@ -119,7 +140,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
                 throw new UnreadableException("a slice has no session, or is there twice");
             }
             for (BsonDocument session : entries) {
-                sessions.add(session(slice, session));
+                sessions.add(session(slice, session, sessions.size() + 1));
             }
         }
         return sessions;
@@ -134,7 +155,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
         return slice.isString("sd") ? Integer.parseInt(Fields.text(slice, "sd").replace("0x", ""), 16) : Session.NO_SD;
     }
 
-    private Session session(BsonDocument slice, BsonDocument session) throws UnreadableException {
+    private static Session session(BsonDocument slice, BsonDocument session, int position) throws UnreadableException {
         if (Fields.text(session, "name").isEmpty()) {
             throw new UnreadableException("a session has no name");
         }
@@ -145,17 +166,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
                 Fields.text(session, "name"),
                 Fields.number(qos, "index"),
                 Fields.number(Fields.document(qos, "arp"), "priority_level"),
-                rate(session, "uplink"),
-                rate(session, "downlink"),
-                Fields.text(Fields.document(session, "ue"), "ipv4"),
-                Fields.texts(session, "ipv4_framed_routes"));
-    }
-
-    /** A device gets the lower of the session's limit and the subscriber's. */
-    private long rate(BsonDocument session, String direction) {
-        return Math.min(
-                Rates.read(Fields.document(session, "ambr"), direction),
-                Rates.read(Fields.document(document(), "ambr"), direction));
+                Rates.read(session, "ambr"), SessionOptions.read(session, position), address(session),                Fields.texts(session, "ipv4_framed_routes"));
     }
 
     private static List<BsonDocument> entries(BsonDocument holder, String name) throws UnreadableException {

@@ -72,6 +72,11 @@ final class TargetClient implements SystemClient {
         return shared.owners().has(target, database, imsi) || isOfOthers(database, imsi);
     }
 
+    /** Whether a database has had this subscriber of ours. */
+    boolean wasDelivered(ObjectKey key) {
+        return shared.context().accepted(key).isPresent();
+    }
+
     /** Reads documents, and notes their sequence numbers. */
     Map<String, SubscriberDocument> documents(Database database, Collection<String> imsis) throws BackendException {
         Map<String, SubscriberDocument> documents = database.read(imsis);
@@ -238,39 +243,11 @@ final class TargetClient implements SystemClient {
                     .forEach(object -> lines.put(
                             object.key(), Adoption.line(object, Objects.requireNonNull(found.get(object.key())))));
         }
-        nameLostTotals(endpoint, puts, lines);
         // One database cannot tell a site that moves from one that is deleted. The effects of the change do.
         if (deletes.stream().noneMatch(key -> key.kind().equals(Core.CONNECTION))) {
             deletes.forEach(key -> add.accept(key, "delete"));
         }
         return Optional.of(lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
-    }
-
-    private void nameLostTotals(URI endpoint, List<WantedObject> puts, Map<ObjectKey, String> lines)
-            throws BackendException {
-        for (List<WantedObject> portion : Database.portions(
-                puts.stream().filter(Open5gsClient::isSubscriber).toList())) {
-            Map<String, SubscriberDocument> documents = connections
-                    .database(endpoint)
-                    .read(portion.stream().map(object -> object.key().name()).toList());
-            for (WantedObject object : portion) {
-                SubscriberDocument found =
-                        Objects.requireNonNull(documents.get(object.key().name()));
-                try {
-                    List<String> lost = found.exists()
-                            ? DocumentWrites.lostTotals(found, found.read(), Subscriber.of(object.body()))
-                            : List.of();
-                    if (!lost.isEmpty()) {
-                        lines.merge(
-                                object.key(),
-                                "; an undo will not restore its own total rate: " + String.join(", ", lost),
-                                String::concat);
-                    }
-                } catch (SubscriberDocument.UnreadableException _) {
-                    // The change refuses it, and writes nothing.
-                }
-            }
-        }
     }
 
     @Override

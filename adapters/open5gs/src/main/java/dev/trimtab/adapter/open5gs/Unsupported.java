@@ -101,7 +101,7 @@ final class Unsupported {
             mbr.notSent("Open5GS limits each device, but not a whole slice.");
         }
         slice.list("priority-traffic-rule", "priority-traffic-rule-id")
-                .forEach(rule -> rule.notSent("The adapter writes no PCC rules."));
+                .forEach(rule -> rule.notSent("The adapter makes no PCC rules of it. Set open5gs/pcc-rules in a group."));
         for (ConfigNode filter : slice.list("filter", "application")) {
             ConfigNode application = configuration
                     .unaccounted()
@@ -109,7 +109,7 @@ final class Unsupported {
             if (application.list("endpoint", "endpoint-id").stream()
                     .anyMatch(endpoint -> endpoint.has("mbr") || endpoint.has("traffic-class"))) {
                 filter.notSent(
-                        "The adapter writes no PCC rules, so the rates and classes of the application's endpoints have no effect.");
+                        "The adapter makes no PCC rules of the rates and classes of an application's endpoints. Set open5gs/pcc-rules in a group.");
             } else {
                 filter.notNeeded("Open5GS allows all traffic.");
             }

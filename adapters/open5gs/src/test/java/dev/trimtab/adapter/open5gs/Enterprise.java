@@ -85,6 +85,42 @@ final class Enterprise {
                         "{'slice-id': 'second', 'sst': 'a', 'sd': '2B', 'default-behavior': 'ALLOW-ALL', 'device-group': [{'device-group': 'second'}]}");
     }
 
+    /** Leaves only the site and its endpoint. */
+    void clear() {
+        at("").retain("site-id", "connectivity-service");
+        json.remove("onf-traffic-class:traffic-class");
+    }
+
+    /** The entry of a group in its slice. */
+    ObjectNode use(String group) {
+        return (ObjectNode) at("").path("slice").valueStream()
+                .flatMap(slice -> slice.path("device-group").valueStream())
+                .filter(use -> use.path("device-group").asText().equals(group))
+                .findFirst().orElseThrow();
+    }
+
+    /** Moves a group to the slice with this SST, which is added if need be. */
+    void move(String group, int sst) {
+        ObjectNode use = use(group);
+        at("").path("slice").forEach(slice -> ((ObjectNode) slice).withArrayProperty("device-group").removeIf(use::equals));
+        if (!at("").path("slice").findValuesAsText("sst").contains(Integer.toString(sst))) {
+            add("", "slice", "{'slice-id': 'new-%d', 'sst': '%1$d', 'sd': 'ffffff', 'default-behavior': 'ALLOW-ALL'}".formatted(sst));
+        }
+        at("/slice/" + at("").path("slice").findValuesAsText("sst").indexOf(Integer.toString(sst))).withArrayProperty("device-group").add(use);
+    }
+
+    /** As release 0.5.0 imported it: no group has options, and each has the lower of its rate and the total. */
+    void asOfRelease05() {
+        for (JsonNode group : at("").path("device-group")) {
+            group.path("trimtab-open5gs:open5gs").path("subscriber-mbr").forEachEntry((direction, total) -> {
+                if (total.asLong() < group.path("mbr").path(direction).asLong()) {
+                    ((ObjectNode) group.path("mbr")).set(direction, total);
+                }
+            });
+            ((ObjectNode) group).remove("trimtab-open5gs:open5gs");
+        }
+    }
+
     /** Validated, with defaults. */
     Configuration configuration() {
         return AdapterModel.configuration(MODEL, json.toString());

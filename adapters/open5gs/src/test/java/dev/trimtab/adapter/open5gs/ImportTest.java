@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class ImportTest extends DatabaseFixture {
     @BeforeEach
     void keepOnlyTheEndpoint() {
-        acme.at("").retain("site-id", "connectivity-service");
-        acme.json().remove("onf-traffic-class:traffic-class");
+acme.clear();
     }
 
     private void plant(int count) {
@@ -57,7 +56,7 @@ class ImportTest extends DatabaseFixture {
         List<String> before = documents();
         Configuration empty = acme.configuration();
 
-        assertThat(importAll()).containsExactly("PCC rules, which stay in the database; subscribers that have some: 8");
+        assertThat(importAll()).containsExactly("stays in the database only: a second MSISDN; subscribers such as 001010000000005: 1", "stays in the database only: that a slice is no default slice; subscribers such as 001010000000003: 1");
 
         assertThat(acme.at("").path("sim-card")).hasSize(8);
         assertThat(acme.at("")
@@ -65,7 +64,7 @@ class ImportTest extends DatabaseFixture {
                         .valueStream()
                         .map(group -> group.path("device").size()))
                 .containsExactly(6, 1, 1, 1, 1);
-        assertThat(acme.at("/device-group/1/mbr").path("downlink").asText()).isEqualTo("10000000");
+        assertThat(acme.at("/device-group/1/trimtab-open5gs:open5gs/subscriber-mbr").path("downlink").asText()).isEqualTo("10000000");
         assertThat(acme.at("/sim-card/7").path(CardTranslation.STATUS).asText()).isEqualTo("suspended");
         assertThat(drift()).isEmpty();
         correct();
@@ -84,7 +83,7 @@ class ImportTest extends DatabaseFixture {
         plant(11);
         edit(0, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
         edit(1, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
-        edit(2, Updates.set("slice.0.session.0.qos.index", 82));
+        edit(2, Updates.set("slice.0.session.0.qos.index", 256));
         edit(3, Updates.set("ambr.uplink.value", 1e9));
         edit(4, Updates.set("security.k", "secret"));
         edit(5, Updates.set("slice.0.sst", 1L));
@@ -92,7 +91,7 @@ class ImportTest extends DatabaseFixture {
         edit(7, Updates.set("slice", List.of()));
         edit(8, Updates.set("imsi", 1010000000008L));
         subscribers.insertOne(Operator.subscriber(9));
-        edit(10, Updates.set("subscriber_status", 1));
+        edit(10, Updates.rename("slice", "pdn"));
         List<String> before = documents();
 
         assertThat(String.join("\n", importAll()))
@@ -107,7 +106,7 @@ class ImportTest extends DatabaseFixture {
                         "06: a framed route",
                         "07: it has no slice",
                         "09: there are 2 documents",
-                        "10: subscriber_status bars it");
+                        "10: it has the field pdn of Open5GS before 2.2.0");
         assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly(Operator.imsi(0));
         assertThat(documents()).isEqualTo(before);
     }

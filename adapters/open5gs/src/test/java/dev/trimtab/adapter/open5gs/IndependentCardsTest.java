@@ -135,8 +135,7 @@ class IndependentCardsTest extends DatabaseFixture {
         List<String> before = documents();
 
         acme.set("/device-group/0/mbr", "{'uplink': '3000000000'}");
-        assertThat(adapter.preview(ACME, acme.configuration(), false).toString())
-                .containsOnlyOnce("will not restore its own total rate: uplink 2000000000");
+        report();
         acme.set("/device-group/0/mbr", "{'uplink': '5000'}");
         report();
         assertThat(drift())

@@ -124,7 +124,7 @@ final class SharedBySlice {
                         group.origin().child("traffic-class"),
                         TrafficClasses.words(chosen),
                         TrafficClasses.isGuaranteed(own)
-                                ? "The default flow of a session cannot have a QoS class with a guaranteed bit rate, 1 to 4."
+                                ? "The default flow of a session cannot have a QoS class with a guaranteed bit rate, such as 1 to 4."
                                 : "The core has one traffic class for all groups of a slice, and another group has another one."
                                         + " Give the group a slice of its own.");
             }

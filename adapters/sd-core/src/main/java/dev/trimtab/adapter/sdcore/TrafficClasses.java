@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.plugin.aether.v2_1.QosClasses;
 import java.util.List;
 
 /** A traffic class as the webconsole takes it. A figure that the model leaves to the core gets the one used here. */
@@ -13,9 +14,6 @@ final class TrafficClasses {
     private static final int ARP = 9;
     private static final int PDB_MILLIS = 300;
     private static final int PELR = 6;
-
-    /** The 5QIs from 1 to this one have a guaranteed bit rate. Source: 3GPP TS 23.501, table 5.7.4-1. */
-    private static final int LAST_GUARANTEED = 4;
 
     /** Begins the name of the class in the rules that have none of their own. No identifier has an underscore. */
     private static final String DEFAULT = "default_";
@@ -55,7 +53,7 @@ final class TrafficClasses {
     }
 
     static boolean isGuaranteed(JsonNode trafficClass) {
-        return trafficClass.path("qci").asInt() <= LAST_GUARANTEED;
+        return QosClasses.isGuaranteed(trafficClass.path("qci").asInt());
     }
 
     /** What reaches a device of a class, for people and for comparison. */
