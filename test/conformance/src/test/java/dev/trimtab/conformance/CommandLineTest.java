@@ -328,7 +328,7 @@ class CommandLineTest {
                 value: {traffic-class: [{traffic-class-id: applied, qci: %d}]}
                 """;
 
-        Files.writeString(file, changes.formatted(99));
+        Files.writeString(file, changes.formatted(0));
         Program.Outcome refused = trimtab.run("apply", "-f", file.toString(), "--yes");
         Files.writeString(file, changes.formatted(5));
         Program.Outcome declined = trimtab.runWithInput("n\n", "apply", "-f", file.toString());
@@ -339,7 +339,7 @@ class CommandLineTest {
         json("delete", "-t", "system", "/system/targets/target[name=other]");
 
         assertThat(refused.exit()).isEqualTo(REFUSED);
-        assertThat(refused.err()).contains("99 is not in the range 1..32");
+        assertThat(refused.err()).contains("0 is not in the range 1..255");
         assertThat(declined.exit()).isEqualTo(REFUSED);
         assertThat(declined.out()).contains("+ " + trafficClass("applied") + "/qci = 5");
         assertThat(untouched).isTrue();
@@ -352,10 +352,10 @@ class CommandLineTest {
         String path = trafficClass("edited");
         json("set", "-t", "acme", path, "{\"qci\": 4, \"arp\": 2}");
 
-        Program.Outcome wrong = editing("s/qci: 4/qci: 99/").runWithInput("n\n", "edit", "-t", "acme", path);
+        Program.Outcome wrong = editing("s/qci: 4/qci: 0/").runWithInput("n\n", "edit", "-t", "acme", path);
         Program.Outcome edited = editing("s/qci: 4/qci: 5/; /arp/d").run("edit", "-t", "acme", path, "--yes");
 
-        assertThat(wrong.err()).contains("99 is not in the range 1..32", "your text is kept in");
+        assertThat(wrong.err()).contains("0 is not in the range 1..255", "your text is kept in");
         assertThat(edited.exit()).as(edited.text()).isEqualTo(DONE);
         assertThat(edited.out()).contains("- " + path + "/arp = 2", "+ " + path + "/qci = 5");
         assertThat(json("get", "-t", "acme", path)).isEqualTo(JSON.readTree("""

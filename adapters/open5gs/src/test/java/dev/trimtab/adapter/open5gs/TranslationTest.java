@@ -39,6 +39,8 @@ class TranslationTest {
             /slice/0                      | {'connectivity-service': '4g'}                         | no core-4g/endpoint
             /device-group/0/mbr           | {'uplink': '1500'}                                     | whole kbit/s
             /device-group/0/mbr           | {'uplink': '0'}                                        | whole kbit/s
+            /device-group/0               | {'trimtab-open5gs:open5gs': {'subscriber-mbr': {'uplink': '0'}}} | whole kbit/s
+            /device-group/0               | {'trimtab-open5gs:open5gs': {'pcc-rules': {'rule': [{'precedence': 1, 'qci': 1, 'arp': 2, 'gbr': {'uplink': '1500'}}]}}} | whole kbit/s
             /connectivity-service/core-5g | {'endpoint': 'mongodb://me:hunter2@core/open5gs'}      | mongodb://HOST:PORT/open5gs
             /connectivity-service/core-5g | {'endpoint': 'mongodb://core/open5gs?replicaSet=main'} | no options
             /connectivity-service/core-5g | {'endpoint': 'http://webui:5000/config'}               | mongodb://HOST:PORT/open5gs""")

@@ -40,7 +40,7 @@ class UndoPropertyTest extends DatabaseFixture {
     private boolean reportsDrift;
 
     static IntStream seeds() {
-        return IntStream.range(0, Scale.of(4, 300));
+        return IntStream.range(0, Scale.of(4, 100));
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.open5gs;
 import java.util.List;
 import java.util.Set;
 import java.util.Optional;
+import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.ChangeInfo;
@@ -58,6 +59,7 @@ class VoiceTest extends DatabaseFixture {
 
         assertThat(acme.at("").path("device-group")).hasSize(3);
         assertThat(apns(3)).isEqualTo(apns(1)).extracting(Apn::name).containsExactly("internet", "ims", "admin");
+        assertThat(Translations.unaccounted(new Open5gsTranslation(), acme.configuration().json())).isEmpty();
         assertThat(attach(3)).isEqualTo(attach(1));
     }
 

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.WantedObject;
@@ -55,6 +57,14 @@ class SdCoreTranslationTest {
             Files.writeString(golden, text);
         }
         assertThat(text.toString()).isEqualTo(Files.readString(golden));
+    }
+
+    @Test
+    void optionsOfOpen5gsAreNotSent() {
+        at(SITE + "/device-group/0").putObject("trimtab-open5gs:open5gs").put("session-type", "ipv6");
+
+        assertThat(Translations.remarks(new SdCoreTranslation(), enterprise))
+                .anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT && remark.reason().startsWith("Only Open5GS"));
     }
 
     @Test

@@ -84,7 +84,7 @@ final class ModelResourcesTest {
         assertThat(rest.patch(VIDEO + "/qci", "7").status()).isEqualTo(200);
         assertThat(rest.get(VIDEO + "/arp").text()).isEqualTo("5");
         assertThat(rest.get(VIDEO + "/qci").text()).isEqualTo("7");
-        assertThat(rest.patch(VIDEO + "/qci", "77").problem()).isEqualTo("invalid");
+        assertThat(rest.patch(VIDEO + "/qci", "0").problem()).isEqualTo("invalid");
 
         assertThat(rest.patch(VIDEO + "/arp", "null").status()).isEqualTo(200);
         assertThat(rest.get(VIDEO + "/arp").status()).isEqualTo(404);

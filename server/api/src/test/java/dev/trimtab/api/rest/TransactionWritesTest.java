@@ -83,7 +83,7 @@ final class TransactionWritesTest {
         Answer answer = rest.post(
                 URL,
                 body(
-                        operation("create", "acme", "/traffic-class[traffic-class-id=gold]", "{'qci': 99, 'arp': 77}"),
+                        operation("create", "acme", "/traffic-class[traffic-class-id=gold]", "{'qci': 0, 'arp': 77}"),
                         operation("create", "acme", "/site[", "{}"),
                         operation("create", "probe", "/things/thing[name=a]", "{'big': 1}"),
                         operation("update", "absent", "/things", "{}"),
@@ -172,7 +172,7 @@ final class TransactionWritesTest {
     @Test
     void whoMayReadOnlyIsDeniedAndHearsNothingOfWhatIsHidden() {
         String body = body(
-                operation("create", "acme", "/traffic-class[traffic-class-id=gold]", "{'qci': 99}"),
+                operation("create", "acme", "/traffic-class[traffic-class-id=gold]", "{'qci': 0}"),
                 operation("create", "probe", "/things/thing[name=a]", "{'big': 'much'}"));
 
         Answer reader = rest.sendAs(RestFixture.basic("reader"), "POST", URL, body);

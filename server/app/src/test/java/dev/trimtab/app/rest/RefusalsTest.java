@@ -542,7 +542,7 @@ final class RefusalsTest {
                 "[]                 | 422 | invalid",
                 "{'qci': 'two'}     | 422 | invalid",
                 "{'colour': 'red'}  | 422 | invalid",
-                "{'qci': 99}        | 422 | invalid",
+                "{'qci': 0}         | 422 | invalid",
                 "{'traffic-class-id': 'other'} | 422 | invalid",
             })
     void bodyThatDoesNotFitIsAProblem(String body, int status, String type) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.observe;
 
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 /** What a user is told about an import. Each text is empty if there is nothing to say. */
 public record ImportRemarks(ImportPlan plan, VisibleTarget target) {
+    private static final int REASONS_MAX = 20;
+
     /** All that the import deletes from the configuration. */
     public List<Path> deleted() {
         return Stream.of(plan.deleted(), plan.released())
@@ -29,7 +32,7 @@ public record ImportRemarks(ImportPlan plan, VisibleTarget target) {
                 .filter(one -> !attributed.contains(one.path()))
                 .count();
         return Stream.of(
-                        unfit == 0 ? "" : "nodes that do not fit the model stay on the backend: " + unfit,
+                        unfit == 0 ? "" : "nodes that do not fit the model stay on the backend: " + unfit + reasons(),
                         attributed.isEmpty()
                                 ? ""
                                 : "nodes that are deactivated or have another attribute stay on the backend: "
@@ -41,6 +44,17 @@ public record ImportRemarks(ImportPlan plan, VisibleTarget target) {
                         emptyPaths())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
+    }
+
+    /** What an adapter says of the objects that it leaves out. Like the preview, it is only for those who may read everything. */
+    private String reasons() {
+        List<Violation> all = plan.taken().foreign();
+        if (plan.taken().basis() == null || !target.isWhole()) {
+            return "";
+        }
+        return all.stream().limit(REASONS_MAX)
+                .map(one -> SecretKeys.masked(target.model().root(), one.path()) + ": " + SecretKeys.masked(target.model().root(), one.message()))
+                .collect(Collectors.joining(" | ", " (", all.size() > REASONS_MAX ? " | the preview of the import has the others)" : ")"));
     }
 
     public String emptyPaths() {

@@ -97,7 +97,7 @@ final class AetherPatchTest {
     void oneWrongObjectStopsAll() {
         Answer answer = patch("""
                 {'default-target': 'acme', 'Updates': {'traffic-class-2.1.0': [
-                  {'traffic-class-id': 'video', 'qci': 2}, {'traffic-class-id': 'audio', 'qci': 99}]}}
+                  {'traffic-class-id': 'video', 'qci': 2}, {'traffic-class-id': 'audio', 'qci': 999}]}}
                 """);
 
         assertThat(answer.status()).isEqualTo(422);
@@ -172,14 +172,14 @@ final class AetherPatchTest {
     void wrongIdentifiersAreToldWithEverythingElseThatIsWrong() {
         Answer answer = patch("""
                 {'default-target': 'acme', 'Updates': {
-                  'traffic-class-2.1.0': [{'traffic-class-id': 'undefined', 'qci': 99}, {'qci': 1},
-                    {'traffic-class-id': 'BAD!', 'qci': 2}, {'traffic-class-id': 'audio', 'qci': 98}]}}
+                  'traffic-class-2.1.0': [{'traffic-class-id': 'undefined', 'qci': 999}, {'qci': 1},
+                    {'traffic-class-id': 'BAD!', 'qci': 2}, {'traffic-class-id': 'audio', 'qci': 998}]}}
                 """);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(422);
         assertThat(answer.json().get("violations"))
                 .extracting(violation -> violation.path("value").asText())
-                .containsExactlyInAnyOrder("undefined", "", "99", "BAD!", "98");
+                .containsExactlyInAnyOrder("undefined", "", "999", "BAD!", "998");
         assertThat(rest.get(ACME + "/traffic-class").text()).isEqualTo("[]");
     }
 

@@ -22,7 +22,7 @@ record Cells(Consumer<String> notes) {
     private static final Pattern ICCID = Pattern.compile("[0-9]{18,21}[0-9A-F]");
     private static final Pattern SQN = Pattern.compile("[0-9a-f]{1,12}");
     private static final Pattern AMF = Pattern.compile("[0-9a-f]{4}");
-    private static final Pattern MSISDN = Pattern.compile("[0-9]{5,15}");
+    private static final Pattern MSISDN = Pattern.compile("[0-9]{1,15}");
     private static final Pattern STATUS = Pattern.compile("in-stock|active|suspended|retired");
     private static final Pattern TRUTH = Pattern.compile("true|false");
 
@@ -67,7 +67,7 @@ record Cells(Consumer<String> notes) {
             case SQN ->
                 check.digits(hex(code), SQN, HEX_DIGIT, "at most 12 hexadecimal digits")
                         .map(sqn -> Strings.padStart(sqn, 12, '0'));
-            case MSISDN -> check.digits(CharMatcher.is('+').trimLeadingFrom(digits), MSISDN, DIGIT, "5 to 15 digits");
+            case MSISDN -> check.digits(CharMatcher.is('+').trimLeadingFrom(digits), MSISDN, DIGIT, "1 to 15 digits");
             case STATUS ->
                 check.that(status(code), STATUS, "one of the values in-stock, active, suspended and retired");
             case ENABLE ->
