@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** The changes that wait for a system that converges in the background: the newest one of each target. Thread-safe. */
 final class Assignments {
     private final URI address;
-    private final SystemClient client;
+    private final SharedClient client;
     private final SystemsHealth health;
     private final Map<TargetId, Assignment> waiting = new ConcurrentHashMap<>();
     private final Set<TargetId> everAssigned = ConcurrentHashMap.newKeySet();
 
-    Assignments(URI address, SystemClient client, SystemsHealth health) {
+    Assignments(URI address, SharedClient client, SystemsHealth health) {
         this.address = address;
         this.client = client;
         this.health = health;

@@ -20,7 +20,7 @@ final class LeftBehind {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     private final URI system;
-    private final SystemClient client;
+    private final SharedClient client;
     private final SystemsHealth health;
     private final InstantSource clock;
     private final Map<TargetId, Listing> listings = new ConcurrentHashMap<>();
@@ -28,7 +28,7 @@ final class LeftBehind {
     /** @param isEmpty false also while the answer is awaited */
     private record Listing(Instant time, boolean isEmpty) {}
 
-    LeftBehind(URI system, SystemClient client, SystemsHealth health, InstantSource clock) {
+    LeftBehind(URI system, SharedClient client, SystemsHealth health, InstantSource clock) {
         this.system = system;
         this.client = client;
         this.health = health;

@@ -39,7 +39,7 @@ final class ManagedSystem implements AutoCloseable {
 
     private final Duration settleTime;
     private final Clock clock = Clock.systemUTC();
-    private final SystemClient client;
+    private final SharedClient client;
     private final Ledgers ledgers;
     private final SystemsHealth health;
     private final Endpoints endpoints;
@@ -60,7 +60,7 @@ final class ManagedSystem implements AutoCloseable {
             URI address,
             boolean isForgotten,
             ObjectsSettings settings,
-            SystemClient client,
+            SharedClient client,
             Ledgers ledgers,
             SystemsHealth health,
             AllowedHosts hosts,

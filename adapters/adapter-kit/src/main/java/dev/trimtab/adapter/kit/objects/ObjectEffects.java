@@ -20,12 +20,12 @@ import java.util.function.Function;
 
 /** Finds what a change does to each object, and asks the client what that destroys or endangers. Thread-safe. */
 final class ObjectEffects implements EffectAnalyzer {
-    private final SystemClient client;
+    private final SharedClient client;
     private final Ledgers ledgers;
     private final Function<TargetId, Translator> translators;
 
     /** @param translators for {@link #effects} not those that changes use, so that neither waits for the other */
-    ObjectEffects(SystemClient client, Ledgers ledgers, Function<TargetId, Translator> translators) {
+    ObjectEffects(SharedClient client, Ledgers ledgers, Function<TargetId, Translator> translators) {
         this.client = client;
         this.ledgers = ledgers;
         this.translators = translators;

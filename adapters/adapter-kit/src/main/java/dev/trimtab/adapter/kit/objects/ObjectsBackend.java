@@ -62,7 +62,7 @@ public final class ObjectsBackend implements Backend {
     private volatile Map<dev.trimtab.model.Path, AdapterAction> actions = Map.of();
     private final Translation translation;
     private final boolean hasOwnState;
-    private final SystemClient client;
+    private final SharedClient client;
     private final ObjectsSettings settings;
     private final Set<URI> forgotten;
     private final Ledgers ledgers;
@@ -150,6 +150,17 @@ public final class ObjectsBackend implements Backend {
             AdapterContext context,
             Set<URI> forgotten)
             throws IOException {
+        this(translation, (SharedClient) client, settings, context, forgotten);
+    }
+
+    /** The same, for an adapter whose targets each have a client of their own. */
+    public ObjectsBackend(
+            Translation translation,
+            SharedClient client,
+            ObjectsSettings settings,
+            AdapterContext context,
+            Set<URI> forgotten)
+            throws IOException {
         this(
                 translation,
                 client,
@@ -164,7 +175,7 @@ public final class ObjectsBackend implements Backend {
 
     private ObjectsBackend(
             Translation translation,
-            SystemClient client,
+            SharedClient client,
             ObjectsSettings settings,
             Ledgers ledgers,
             Storage storage,

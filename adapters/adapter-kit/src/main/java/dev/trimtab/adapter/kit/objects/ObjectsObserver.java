@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param isConfigured whether the client has had a configuration of a target since the start
  */
 record ObjectsObserver(
-        SystemClient client,
+        SharedClient client,
         Ledgers ledgers,
         AllowedHosts hosts,
         DriftPolicy policy,

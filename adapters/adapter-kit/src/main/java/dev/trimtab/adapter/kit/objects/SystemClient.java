@@ -1,13 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
-import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -24,10 +22,7 @@ import java.util.function.Supplier;
  * <p>Every call throws {@link dev.trimtab.adapter.kit.BackendRefusedException} with the system's words when it said no, and
  * {@link dev.trimtab.adapter.kit.BackendUnavailableException} when the same call may succeed later.
  */
-public interface SystemClient extends AutoCloseable {
-    /** Every kind of objects that the client knows. */
-    List<ObjectKind> kinds();
-
+public interface SystemClient extends SharedClient {
     /**
      * Creates or changes an object; returns when the system has accepted it. What the model does not describe of it should stay.
      *
@@ -60,20 +55,6 @@ public interface SystemClient extends AutoCloseable {
     }
 
     /**
-     * Whether the names of a kind are made of leaves that can change, as an address's is. When a node then gives another key, the object
-     * is put under that key with its old identifier, and nothing is deleted. Each node gives at most one object of such a kind, and no
-     * body refers to one. Always the same answer.
-     */
-    default boolean movesInPlace(ObjectKind kind) {
-        return false;
-    }
-
-    /** Whether {@link #effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */
-    default boolean hasDestructiveEffects() {
-        return false;
-    }
-
-    /**
      * What an undo could not repair of one change. Calls no system and does not wait; the answer is the same before and after the change.
      *
      * @param changes at least one, of all systems that get the change
@@ -82,30 +63,9 @@ public interface SystemClient extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * The names, for people, of the objects at a system that carry a target's mark and are not in the ledger. Asked after a start, after
-     * an undo and every ten minutes; may be called during a change.
-     */
-    default Collection<String> leftBehind(TargetId target, URI system) throws BackendException {
-        return List.of();
-    }
-
-    /**
-     * The faults that a system has now, as far as they concern a target. Asked after each check that finds the system in sync. One that is
-     * left out clears; after an exception they stay as they are.
-     */
-    default Collection<SystemAlarm> alarms(TargetId target, URI system) throws BackendException {
-        return List.of();
-    }
-
     /** Whether {@link #delete} is called for a kind. Other objects are only forgotten. */
     default boolean canDelete(ObjectKind kind) {
         return kind.isReadable();
-    }
-
-    /** Why nobody can know what the systems hold; they are then {@code not-verified} instead of {@code in-sync}. Always the same answer. */
-    default Optional<String> unverifiable() {
-        return Optional.empty();
     }
 
     /**
@@ -163,16 +123,7 @@ public interface SystemClient extends AutoCloseable {
         return Set.of();
     }
 
-    /** What a system reports besides; {@link Translation#state} makes state of it. Asked after each check. */
-    default JsonNode report(URI system) throws BackendException {
-        return MissingNode.getInstance();
-    }
-
-    /**
-     * The client that reads and writes one target's objects, for a {@linkplain dev.trimtab.adapter.kit.Adapter#isShared shared} adapter
-     * whose targets have logins of their own. It gets the calls about these objects, their effects and warnings, and {@link #configure}. Always the
-     * same answer for a target.
-     */
+    @Override
     default SystemClient forTarget(TargetId target) {
         return this;
     }
@@ -184,9 +135,6 @@ public interface SystemClient extends AutoCloseable {
     default int readsAtOnce() {
         return 50;
     }
-
-    /** Called once, before any other call but {@link #kinds}. */
-    default void attach(ClientContext context) {}
 
     /**
      * Refuses writes that an endpoint would accept and then not carry out as they are meant. Called before the first write of each change
@@ -210,21 +158,6 @@ public interface SystemClient extends AutoCloseable {
      */
     default Optional<Batch> begin(URI endpoint, Optional<TransactionInfo> transaction) throws BackendException {
         return Optional.empty();
-    }
-
-    /** Who writes the kind of which a change may have thousands, if there is one. Always the same answer. */
-    default Optional<BulkWriter> bulkWriter() {
-        return Optional.empty();
-    }
-
-    /** See {@link dev.trimtab.adapter.kit.Backend#wantsEachTransaction}. */
-    default boolean wantsEachTransaction() {
-        return false;
-    }
-
-    /** Whether a system that {@linkplain #convergesInBackground converges in the background} gets each transaction, or only the newest. */
-    default boolean wantsEachTransaction(URI system) {
-        return wantsEachTransaction();
     }
 
     /**
@@ -274,38 +207,6 @@ public interface SystemClient extends AutoCloseable {
     default List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted, ConfigNode configuration) {
         return remarks(system, accepted);
     }
-
-    /**
-     * Whether the client watches a system at this moment and calls {@link ClientContext#changed} for it. The kit then does not poll it
-     * while all is well, apart from a check every ten minutes. Returns at once.
-     */
-    default boolean isWatching(URI system) {
-        return false;
-    }
-
-    /** No target has objects at a system any more: connections and watches can be closed. A later change may use it again. */
-    default void disconnect(URI system) {}
-
-    /**
-     * Whether each system converges on its own, in the background. A change is then accepted without waiting for any system, and the
-     * status of each says how far it is. Its transaction is pending until the systems have the objects that it alters (ADR 98).
-     * Nothing is rolled back: a refused object is tried again later, and the other objects are written.
-     * An object must not move from one system to another. Source: ADR 47.
-     */
-    default boolean convergesInBackground() {
-        return false;
-    }
-
-    /**
-     * See {@link dev.trimtab.adapter.kit.Backend#inspector}. With one, the check in the background compares no objects; it only asks
-     * {@link #notReady}.
-     */
-    default Optional<Inspector> inspector() {
-        return Optional.empty();
-    }
-
-    @Override
-    void close();
 
     /** What people should know before they commit these changes, as in {@link Forecast}. Asks no system. */
     default List<String> warnings(List<ObjectChange> changes) {

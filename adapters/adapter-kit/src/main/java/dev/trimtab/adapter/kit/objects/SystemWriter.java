@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record SystemWriter(
         URI address,
         boolean isForgotten,
-        SystemClient client,
+        SharedClient client,
         Ledgers ledgers,
         Endpoints endpoints,
         LeftBehind leftBehind) {

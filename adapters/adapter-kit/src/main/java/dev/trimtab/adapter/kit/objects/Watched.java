@@ -20,7 +20,7 @@ final class Watched {
     private static final Duration RESYNC = Duration.ofMinutes(10);
 
     private final ManagedSystem system;
-    private final SystemClient client;
+    private final SharedClient client;
     private final Consumer<TargetId> onReport;
     private final Watch watch;
     private final AtomicBoolean isWoken = new AtomicBoolean();
@@ -29,7 +29,7 @@ final class Watched {
     private boolean isConnected = true;
 
     /** @param onReport is told the targets of the system when its report has changed */
-    Watched(ManagedSystem system, SystemClient client, Duration checkInterval, Consumer<TargetId> onReport) {
+    Watched(ManagedSystem system, SharedClient client, Duration checkInterval, Consumer<TargetId> onReport) {
         this.system = system;
         this.client = client;
         this.onReport = onReport;
