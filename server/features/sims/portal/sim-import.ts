@@ -73,6 +73,8 @@ export class SimImportPage {
   protected readonly file = signal<File | undefined>(undefined);
   /** Empty for none, a dash for devices without a group, or the name of a group. */
   protected readonly devices = signal('');
+  /** The groups that the devices join besides. */
+  protected readonly further = linkedSignal<string, string[]>({ source: this.devices, computation: () => [] });
   protected readonly status = signal('');
   protected readonly op = signal('');
   protected readonly sheet = linkedSignal({ source: this.file, computation: () => '' });
@@ -98,6 +100,11 @@ export class SimImportPage {
     },
   });
 
+  protected readonly otherGroups = computed(() => {
+    const all = this.groups.hasValue() ? this.groups.value() : [];
+    return all.includes(this.devices()) ? all.filter(group => group !== this.devices()) : [];
+  });
+
   private readonly order = computed<Order | undefined>(() => {
     const [file, devices] = [this.file(), this.devices()];
     const site = this.place().at(0)?.keys['site-id'] ?? '';
@@ -107,7 +114,7 @@ export class SimImportPage {
         site,
         file,
         devices: !!devices,
-        group: devices === '-' ? '' : devices,
+        group: devices === '-' ? '' : [devices, ...this.further()].join(),
         status: this.status(),
         op: this.op(),
         sheet: this.sheet(),
@@ -150,5 +157,9 @@ export class SimImportPage {
       else if (transaction) await this.router.navigate(['/targets', this.target()], { queryParams: { path: this.path() } });
       else this.preview.reload();
     });
+  }
+
+  protected toggle(group: string): void {
+    this.further.update(groups => (groups.includes(group) ? groups.filter(other => other !== group) : [...groups, group]));
   }
 }

@@ -14,7 +14,7 @@ paths:
       parameters:
         - {name: site, in: query, required: true, schema: {type: string, maxLength: 63}}
         - {name: devices, in: query, description: Makes a device for each card that has none., schema: {type: boolean}}
-        - {name: group, in: query, description: 'Makes the devices, and puts those without a group into this one.', schema: {type: string, maxLength: 63}}
+        - {name: group, in: query, description: 'Makes the devices, and puts them into these groups: up to 32, with commas between them. A device that is only in other groups joins none.', schema: {type: string, maxLength: 2047}}
         - {name: status, in: query, description: 'For new cards, and for those in stock.', schema: {type: string, enum: [active, in-stock]}}
         - {name: sheet, in: query, description: 'Of a workbook; by default the first visible one that has a header.', schema: {type: string, maxLength: 255}}
         - {name: columns, in: query, description: 'What columns mean, such as `Subscriber=IMSI,Secret=K,Status=ignore`.', schema: {type: string, maxLength: 4096}}
@@ -51,7 +51,7 @@ components:
             cards: {$ref: '#/components/schemas/SimCounts'}
             with-keys: {type: integer, description: How many cards come with keys.}
             new-devices: {type: integer}
-            new-members: {type: integer, description: How many devices join the group.}
+            new-members: {type: integer, description: How many devices join a group.}
             dropped: {type: array, description: The columns that are not stored., items: {type: string}}
             notes: {type: array, description: What was converted or left as it is., items: {type: string}}
             rows: {type: array, description: 'At most 100, the changed ones first.', items: {$ref: '#/components/schemas/SimRow'}}

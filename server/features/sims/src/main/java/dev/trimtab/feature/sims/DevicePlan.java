@@ -5,15 +5,17 @@ import com.google.common.collect.Sets;
 import dev.trimtab.api.table.Faults;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.sims.file.SimFile;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The devices that the imported cards get, and the group that those join. A device that is in a group stays there. */
+/** The devices that the imported cards get, and the groups that those join. A device that is only in other groups joins none. */
 final class DevicePlan {
 
     /** The device of each card, by the card's identifier. */
@@ -28,8 +30,8 @@ final class DevicePlan {
         if (options.devices()) {
             makeDevices(file.faults(), cards, site.devices());
         }
-        if (options.group() != null) {
-            join(options.group(), site, file);
+        if (!options.groups().isEmpty()) {
+            join(options.groups(), site, file);
         }
     }
 
@@ -51,19 +53,25 @@ final class DevicePlan {
         }
     }
 
-    private void join(String group, SiteCards site, SimFile file) {
+    private void join(List<String> named, SiteCards site, SimFile file) {
         Map<String, Set<String>> groups = site.groups();
-        Set<String> present = groups.get(group);
-        if (present == null) {
-            throw new Failure.NotFound(site.path() + " has no device group " + group + "; it has "
-                            + Iterables.limit(groups.keySet(), 20))
-                    .asException();
+        List<Set<String>> chosen = new ArrayList<>();
+        for (String group : named) {
+            Set<String> present = groups.get(group);
+            if (present == null) {
+                throw new Failure.NotFound(site.path() + " has no device group " + group + "; it has "
+                                + Iterables.limit(groups.keySet(), 20))
+                        .asException();
+            }
+            chosen.add(present);
         }
         Set<String> grouped = groups.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         devices.values().stream()
-                .filter(device -> present.contains(device) || !grouped.contains(device))
+                .filter(device ->
+                        chosen.stream().anyMatch(group -> group.contains(device)) || !grouped.contains(device))
                 .forEach(members::add);
-        joining = Sets.difference(members, present).size();
+        joining = Sets.filter(members, device -> !chosen.stream().allMatch(group -> group.contains(device)))
+                .size();
         if (members.size() < devices.size()) {
             file.notes()
                     .add("Devices that are in another group stay there: " + (devices.size() - members.size()) + ".");
@@ -74,7 +82,7 @@ final class DevicePlan {
         return devices;
     }
 
-    /** Those of the file that are in the group afterwards. */
+    /** Those of the file that are in the groups afterwards. */
     Set<String> members() {
         return members;
     }

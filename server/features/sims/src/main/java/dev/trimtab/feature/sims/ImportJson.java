@@ -75,12 +75,15 @@ record ImportJson(SimFile file, ImportPlan cards, DevicePlan devices, ImportOpti
         }
         out.writeEndArray();
         if (!devices.members().isEmpty()) {
-            ObjectNode group = Json.object().put("device-group-id", options.group());
-            devices.members()
-                    .forEach(device ->
-                            group.withArrayProperty("device").addObject().put("device-id", device));
-            out.writeFieldName("device-group");
-            out.writeTree(Json.array().add(group));
+            out.writeArrayFieldStart("device-group");
+            for (String name : options.groups()) {
+                ObjectNode group = Json.object().put("device-group-id", name);
+                devices.members()
+                        .forEach(device ->
+                                group.withArrayProperty("device").addObject().put("device-id", device));
+                out.writeTree(group);
+            }
+            out.writeEndArray();
         }
     }
 

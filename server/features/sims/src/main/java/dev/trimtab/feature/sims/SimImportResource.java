@@ -1,5 +1,6 @@
 package dev.trimtab.feature.sims;
 
+import com.google.common.base.Splitter;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.ProblemException;
@@ -31,6 +32,8 @@ import java.util.Set;
 record SimImportResource(ReadService reads, Changes changes) {
 
     /** A header, because URLs end up in logs. */
+    private static final int GROUPS_MAX = 32;
+
     private static final String OP = "Trimtab-Sim-Op";
 
     private static final Set<String> STATUSES = Set.of("active", SiteCards.IN_STOCK);
@@ -120,10 +123,17 @@ record SimImportResource(ReadService reads, Changes changes) {
         if (op != null && !op.matches("[0-9a-fA-F]{32}")) {
             throw Json.malformed("the OP has " + op.length() + " characters, and must have 32 hexadecimal digits");
         }
-        String group = query.text("group");
+        String named = query.text("group");
+        List<String> groups = named == null
+                ? List.of()
+                : Splitter.on(',').trimResults().splitToStream(named).distinct().toList();
+        if (groups.contains("") || groups.size() > GROUPS_MAX) {
+            throw Json.malformed(
+                    "query parameter 'group' names 1 to " + GROUPS_MAX + " device groups, with commas between them");
+        }
         return new ImportOptions(
-                query.truth("devices", false) || group != null,
-                group,
+                query.truth("devices", false) || !groups.isEmpty(),
+                groups,
                 status,
                 op == null ? null : op.toLowerCase(Locale.ROOT));
     }

@@ -177,6 +177,19 @@ final class SimImportTest extends SimsFixture {
     }
 
     @Test
+    void devicesJoinSeveralGroupsOrNone() {
+        assertThat(load("&group=cameras,dogs", FILE).text()).contains("no device group dogs");
+        assertThat(load("&group=cameras,", FILE).text()).contains("1 to 32 device groups");
+        assertThat(ok(load("&group=cameras", FILE)).path("new-members").asInt()).isEqualTo(2);
+
+        assertThat(ok(load("&group=cameras,phones", FILE)).path("new-members").asInt())
+                .isEqualTo(2);
+
+        assertThat(ok(rest.get(SITE + "/device-group/cameras/device"))).hasSize(2);
+        assertThat(ok(rest.get(SITE + "/device-group/phones/device"))).hasSize(2);
+    }
+
+    @Test
     void unknownSiteOrGroupIsNamedAndNotCreated() {
         assertThat(rest.post("/api/v1/targets/acme/sims/import?site=rome", FILE).status())
                 .isEqualTo(404);

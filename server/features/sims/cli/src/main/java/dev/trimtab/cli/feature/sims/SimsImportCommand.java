@@ -28,8 +28,9 @@ final class SimsImportCommand {
         var site = verb.options(new SiteOptions());
         var file = verb.argument("FILE", "the file, or - for standard input", Path.class);
         var devices = verb.flag("--devices", "makes a device for each card that has none");
-        var group =
-                verb.optionOf("--group GROUP", "makes the devices, and puts them into this device group", String.class);
+        var groups = verb.repeatedOption(
+                "--group GROUP",
+                "makes the devices, and puts them into this device group; repeat it for several groups");
         var status = verb.optionOf(
                 "--status STATUS",
                 "in-stock or active: the status for new cards, and for cards that are in stock",
@@ -47,7 +48,7 @@ final class SimsImportCommand {
             var call = Call.of(SimsApi.IMPORT_SIM_CARDS, site.target())
                     .query("site", site.name())
                     .query("devices", devices.get())
-                    .query("group", group.get().orElse(null))
+                    .query("group", groups.get().isEmpty() ? null : String.join(",", groups.get()))
                     .query("status", status.get().orElse(null))
                     .query("sheet", sheet.get().orElse(null))
                     .filter("columns", String.join(",", columns.get()))

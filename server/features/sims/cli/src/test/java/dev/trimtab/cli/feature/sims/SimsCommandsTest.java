@@ -35,12 +35,25 @@ class SimsCommandsTest {
 
     @Test
     void fileIsSentAsItIsAndTheOpStaysOutOfTheUrl() throws IOException {
-        server.answer("POST /api/v1/targets/acme/sims/import?devices=false&site=berlin", 201, """
+        server.answer("POST /api/v1/targets/acme/sims/import?devices=false&group=data%2Cvoice&site=berlin", 201, """
                 {"transaction": 7, "changed": true, "targets": [], "cards": {"new": 2, "retired": 1}, "with-keys": 3, "dropped": ["PIN1"]}""");
         Path file = Files.writeString(folder.resolve("cards.out"), "var_Out: IMSI/KI\r\n");
 
         CommandRun run = place.withInput("ab".repeat(16) + "\n")
-                .run("sims", "import", "-t", "acme", "--site", "berlin", "--op-file", "-", file.toString());
+                .run(
+                        "sims",
+                        "import",
+                        "-t",
+                        "acme",
+                        "--site",
+                        "berlin",
+                        "--group",
+                        "data",
+                        "--group",
+                        "voice",
+                        "--op-file",
+                        "-",
+                        file.toString());
 
         assertThat(server.last().body()).isEqualTo("var_Out: IMSI/KI\r\n");
         assertThat(run.out())
