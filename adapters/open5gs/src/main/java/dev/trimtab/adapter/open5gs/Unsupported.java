@@ -59,7 +59,7 @@ final class Unsupported {
 
     static void markDomain(ConfigNode domain) {
         for (String member : List.of("subnet", "dns-primary", "dns-secondary", "mtu", POOL_RANGE)) {
-            domain.notSent(member, YAML);
+            domain.notNeeded(member, YAML);
         }
         if (!domain.optionalText("admin-status").orElse("ENABLE").equals("ENABLE")) {
             domain.notSent("admin-status", "Open5GS cannot switch off a pool. Disable its groups in their slices.");
@@ -68,14 +68,14 @@ final class Unsupported {
 
     /** @param adapters the target's others send radio shares and the fabric */
     static void mark(ConfigNode configuration, ConfigNode site, Set<String> adapters) throws UntranslatableException {
-        site.container("imsi-definition").notSent("mcc", YAML);
-        site.container("imsi-definition").notSent("mnc", YAML);
+        site.container("imsi-definition").notNeeded("mcc", YAML);
+        site.container("imsi-definition").notNeeded("mnc", YAML);
         site.container("connectivity-service")
                 .container("core-5g")
                 .notSent("trimtab-aether:amf-endpoint", "The AMF of Open5GS has no call that ends a session.");
-        site.list("upf", "upf-id").forEach(upf -> upf.notSent(YAML));
+        site.list("upf", "upf-id").forEach(upf -> upf.notNeeded(YAML));
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
-            cell.notSent("tac", YAML);
+            cell.notNeeded("tac", YAML);
             if (!cell.isOn("enable")) {
                 cell.notSent("Open5GS takes every base station that connects, also a disabled one.");
             }
@@ -92,7 +92,7 @@ final class Unsupported {
     private static void markSlice(ConfigNode configuration, ConfigNode slice, Set<String> adapters)
             throws UntranslatableException {
         var _ = slice.subtree("default-behavior"); // refuseDenials judges it
-        slice.notSent("upf", YAML);
+        slice.notNeeded("upf", YAML);
         for (String member : List.of("isolation", "own-addresses", "isolated")) {
             slice.notSent("trimtab-aether:" + member, "Only a slice of SD-Core can be isolated.");
         }
