@@ -27,12 +27,16 @@ final class Connections implements AutoCloseable {
     /** By address. They stay, because subscribers are deleted at a database that the configuration has no more. */
     private final Notes logins;
 
+    /** The connection strings, kept in the same way. An address without one is its own. */
+    private final Notes uris;
+
     private final Map<URI, Database> open = new HashMap<>();
     private volatile List<Core> cores = List.of();
 
     Connections(TargetId target, AdapterContext context) throws IOException {
         this.access = () -> context.access(target);
         this.logins = new Notes(context.storage(), "login/" + target);
+        this.uris = new Notes(context.storage(), "uri/" + target);
     }
 
     void configure(ConfigNode configuration) throws BackendException {
@@ -40,26 +44,31 @@ final class Connections implements AutoCloseable {
                 .flatMap(site -> Core.find(site).stream())
                 .toList();
         Map<String, String> named = new HashMap<>();
+        Map<String, String> written = new HashMap<>();
         for (Core core : now) {
             String login = JSON.valueToTree(core.login()).toString();
-            for (URI address : core.addresses()) {
-                if (!login.equals(named.computeIfAbsent(address.toString(), _ -> login))) {
-                    throw new BackendRefusedException(
-                            "the sites that use " + address + " need the same credentials, auth-database and tls");
+            for (DbUri uri : core.uris().values()) {
+                String address = uri.address().toString();
+                if (!login.equals(named.computeIfAbsent(address, _ -> login))
+                        || !uri.text().equals(written.computeIfAbsent(address, _ -> uri.text()))) {
+                    throw new BackendRefusedException("the sites that use " + address
+                            + " need the same endpoint, credentials, auth-database and tls");
                 }
             }
         }
         logins.putAll(named);
+        uris.putAll(written);
         cores = now;
     }
 
     /** Refuses a database that the target may not use. */
     synchronized Database database(URI address) throws BackendException {
-        Database.Account account = Database.Account.of(address, login(address), access.get());
+        DbUri uri = DbUri.parse(uris.get(address.toString()).orElse(address.toString()));
+        Database.Account account = Database.Account.of(uri, login(address), access.get());
         Database database = open.get(address);
         if (database == null || !database.account().equals(account)) {
             disconnect(address);
-            database = new Database(address, account);
+            database = new Database(account, access);
             open.put(address, database);
         }
         return database;

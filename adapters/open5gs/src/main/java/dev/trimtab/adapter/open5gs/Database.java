@@ -4,15 +4,13 @@ import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCredential;
 import com.mongodb.MongoException;
+import com.mongodb.MongoExecutionTimeoutException;
 import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoServerException;
-import com.mongodb.MongoSocketReadException;
-import com.mongodb.MongoTimeoutException;
+import com.mongodb.ReadConcern;
 import com.mongodb.ServerAddress;
 import com.mongodb.WriteConcern;
 import com.mongodb.bulk.BulkWriteResult;
-import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.BulkWriteOptions;
@@ -20,8 +18,6 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.WriteModel;
-import com.mongodb.connection.ClusterConnectionMode;
-import com.mongodb.connection.ServerDescription;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -42,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -56,17 +53,16 @@ final class Database implements AutoCloseable {
     /** How many subscribers one request reads or writes. */
     static final int PORTION = 2000;
 
-    private static final String SUBSCRIBERS = "subscribers";
-    private static final int DEFAULT_PORT = 27017;
-    private static final int CONNECT_SECONDS = 3;
+    static final String SUBSCRIBERS = "subscribers";
+
+    private static final String NO_MAJORITY = "gets no confirmation from a majority of its replica set";
     private static final int READ_SECONDS = 60;
     private static final int UNAUTHORIZED = 13;
     private static final int INVALID_DOCUMENT = 121;
 
     private final URI address;
     private final Account account;
-    private final MongoClient client;
-    private final MongoDatabase database;
+    private final Members members;
 
     /**
      * What a connection is made with. It is made anew when that changes.
@@ -74,55 +70,59 @@ final class Database implements AutoCloseable {
      * @param tls null for none
      */
     record Account(
-            @Nullable MongoCredential credential, @Nullable Tls tls) {
+            DbUri uri,
+            @Nullable MongoCredential credential,
+            @Nullable Tls tls) {
         /** Refuses an address or credentials that the target may not use. */
-        static Account of(URI address, Core.Login login, Access access) throws BackendRefusedException {
-            access.requireHost(
-                    address.getPort() < 0
-                            ? URI.create("mongodb://" + address.getHost() + ":" + DEFAULT_PORT)
-                            : address);
+        static Account of(DbUri uri, Core.Login login, Access access) throws BackendRefusedException {
+            for (ServerAddress host : uri.hosts()) {
+                Members.requireAllowed(host, access);
+            }
             Credentials files = login.credentials().isEmpty()
                     ? Credentials.of("none", Map.of())
                     : access.login(login.credentials());
             try {
-                boolean hasTls = Objects.requireNonNullElse(login.tls(), files.has("ca.crt") || files.has("tls.crt"));
-                String source = login.authDatabase().isEmpty() ? name(address) : login.authDatabase();
+                boolean hasTls = Objects.requireNonNullElse(
+                        login.tls(), uri.tls().orElse(files.has("ca.crt") || files.has("tls.crt")));
+                String source =
+                        login.authDatabase().isEmpty() ? uri.authSource().orElse(uri.database()) : login.authDatabase();
                 MongoCredential credential = files.has("username") || files.has("password")
                         ? MongoCredential.createCredential(
                                 files.require("username").line(),
                                 source,
                                 files.require("password").line().toCharArray())
                         : null;
-                return new Account(credential, hasTls ? files.tls() : null);
+                if (credential != null) {
+                    credential =
+                            uri.authMechanism().map(credential::withMechanism).orElse(credential);
+                }
+                return new Account(uri, credential, hasTls ? files.tls() : null);
             } catch (CredentialsException e) {
                 throw new BackendRefusedException(String.valueOf(e.getMessage()));
             }
         }
     }
 
-    /** Connects to this host alone, so that a replica set cannot lead to hosts that are not allowed. */
-    Database(URI address, Account account) {
-        this.address = address;
+    Database(Account account, Supplier<Access> access) {
+        this.address = account.uri.address();
         this.account = account;
-        var host = new ServerAddress(address.getHost(), address.getPort() < 0 ? DEFAULT_PORT : address.getPort());
         MongoClientSettings.Builder settings = MongoClientSettings.builder()
                 .applicationName("trimtab")
-                .writeConcern(WriteConcern.MAJORITY.withJournal(true))
-                .applyToClusterSettings(cluster -> cluster.hosts(List.of(host))
-                        .mode(ClusterConnectionMode.SINGLE)
-                        .serverSelectionTimeout(CONNECT_SECONDS, TimeUnit.SECONDS))
-                .applyToSocketSettings(socket -> socket.connectTimeout(CONNECT_SECONDS, TimeUnit.SECONDS)
+                .writeConcern(WriteConcern.MAJORITY
+                        .withJournal(true)
+                        .withWTimeout(account.uri.majorityMillis(), TimeUnit.MILLISECONDS))
+                .applyToSocketSettings(socket -> socket.connectTimeout(Members.CONNECT_SECONDS, TimeUnit.SECONDS)
                         .readTimeout(READ_SECONDS, TimeUnit.SECONDS));
         Optional.ofNullable(account.credential).ifPresent(settings::credential);
         Optional.ofNullable(account.tls)
                 .ifPresent(tls ->
                         settings.applyToSslSettings(ssl -> ssl.enabled(true).context(tls.context())));
-        this.client = MongoClients.create(settings.build());
-        this.database = client.getDatabase(name(address));
+        this.members = new Members(account.uri, settings.build(), access);
     }
 
-    private static String name(URI address) {
-        return address.getPath().substring(1);
+    /** Only then does it have a change stream. */
+    boolean isReplicated() throws BackendUnavailableException {
+        return members.primary().isReplicated();
     }
 
     URI address() {
@@ -139,7 +139,8 @@ final class Database implements AutoCloseable {
 
     /** The UUID of the collection, which is the same under each address of a database; empty while there is no collection. */
     Optional<String> identity() throws BackendException {
-        BsonDocument collection = call(() -> database.listCollections(BsonDocument.class)
+        BsonDocument collection = call(primary -> database(primary)
+                .listCollections(BsonDocument.class)
                 .filter(Filters.eq("name", SUBSCRIBERS))
                 .first());
         return Optional.ofNullable(collection)
@@ -151,17 +152,30 @@ final class Database implements AutoCloseable {
         List<String> names = imsis.stream()
                 .flatMap(imsi -> Stream.of(imsi, SubscriberDocument.SUSPENDED + imsi))
                 .toList();
-        Map<String, List<BsonDocument>> found = find(SUBSCRIBERS, Filters.in("imsi", names)).stream()
+        Map<String, List<BsonDocument>> found = findDurable(Filters.in("imsi", names)).stream()
                 .collect(Collectors.groupingBy(SubscriberDocument::imsiOf));
         Map<String, SubscriberDocument> documents = new LinkedHashMap<>();
         imsis.forEach(imsi -> documents.put(imsi, SubscriberDocument.of(imsi, found.getOrDefault(imsi, List.of()))));
         return documents;
     }
 
+    /**
+     * Answers only what survives an election. A write that no majority has confirmed is visible at the primary, and a retry would take it
+     * for done.
+     */
+    private List<BsonDocument> findDurable(Bson filter) throws BackendException {
+        return call(primary -> collection(primary, SUBSCRIBERS)
+                .withReadConcern(primary.isReplicated() ? ReadConcern.LINEARIZABLE : ReadConcern.DEFAULT)
+                .find(filter)
+                .maxTime(primary.isReplicated() ? account.uri.majorityMillis() : 0, TimeUnit.MILLISECONDS)
+                .batchSize(PORTION)
+                .into(new ArrayList<>()));
+    }
+
     /** The {@code _id} and {@code imsi} of up to {@code limit} documents. */
     List<BsonDocument> list(int limit) throws BackendException {
-        return call(() -> collection(SUBSCRIBERS)
-                .find()
+        return call(primary -> collection(primary, SUBSCRIBERS)
+                .find(Filters.nor(Detachments.REQUESTS))
                 .projection(Projections.include("imsi"))
                 .limit(limit)
                 .into(new ArrayList<>()));
@@ -183,7 +197,8 @@ final class Database implements AutoCloseable {
     }
 
     List<BsonDocument> find(String collection, Bson filter) throws BackendException {
-        return call(() -> collection(collection).find(filter).batchSize(PORTION).into(new ArrayList<>()));
+        return call(primary ->
+                collection(primary, collection).find(filter).batchSize(PORTION).into(new ArrayList<>()));
     }
 
     /** Returns when subscribers are written to disk. Each update must find its document. */
@@ -198,29 +213,39 @@ final class Database implements AutoCloseable {
     }
 
     BulkWriteResult write(String collection, List<WriteModel<BsonDocument>> writes) throws BackendException {
-        return call(() -> collection(collection).bulkWrite(writes, new BulkWriteOptions().ordered(false)));
+        return call(
+                primary -> collection(primary, collection).bulkWrite(writes, new BulkWriteOptions().ordered(false)));
     }
 
-    private MongoCollection<BsonDocument> collection(String name) {
-        return database.getCollection(name, BsonDocument.class);
+    private MongoDatabase database(Members.Primary primary) {
+        return primary.client().getDatabase(account.uri.database());
     }
 
-    private <T extends @Nullable Object> T call(Supplier<T> request) throws BackendException {
+    private MongoCollection<BsonDocument> collection(Members.Primary primary, String name) {
+        return database(primary).getCollection(name, BsonDocument.class);
+    }
+
+    private <T extends @Nullable Object> T call(Function<Members.Primary, T> request) throws BackendException {
         try {
-            return request.get();
+            return request.apply(members.primary());
         } catch (MongoBulkWriteException e) {
-            int code = e.getWriteErrors().isEmpty()
-                    ? e.getCode()
-                    : e.getWriteErrors().getFirst().getCode();
+            if (e.getWriteErrors().isEmpty()) {
+                throw unavailable(address, NO_MAJORITY);
+            }
+            int code = e.getWriteErrors().getFirst().getCode();
             throw code == INVALID_DOCUMENT
                     ? new BackendRefusedException(
                             "a validator of the collection in " + address + " refuses a subscriber")
                     : new BackendUnavailableException(address + " answers a write with MongoDB's error " + code);
         } catch (MongoException | IllegalStateException e) {
             // Changes wait for each of these, so none is a refusal.
-            String reason = address + " " + reason(e);
-            throw new BackendUnavailableException(reason, new IOException(reason));
+            throw unavailable(address, reason(e));
         }
+    }
+
+    static BackendUnavailableException unavailable(URI address, String problem) {
+        String reason = address + " " + problem;
+        return new BackendUnavailableException(reason, new IOException(reason));
     }
 
     private String reason(RuntimeException failure) {
@@ -235,32 +260,15 @@ final class Database implements AutoCloseable {
                 credential == null
                         ? "wants a login; name credentials in connectivity-service/open5gs"
                         : "refuses the user '%s', who needs the role readWrite".formatted(credential.getUserName());
+            case MongoExecutionTimeoutException _ -> NO_MAJORITY;
             case MongoServerException e ->
                 "answers with MongoDB's error %d (%s)".formatted(e.getCode(), e.getErrorCodeName());
-            default -> "does not answer%s: %s".formatted(account.tls == null ? "" : " over TLS", cause(failure));
+            default -> members.silence(failure);
         };
-    }
-
-    /** A timeout only says that no server was found; the driver's monitor knows why. */
-    private String cause(RuntimeException failure) {
-        Throwable cause = client.getClusterDescription().getServerDescriptions().stream()
-                .map(ServerDescription::getException)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(failure);
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        if (cause instanceof MongoTimeoutException) {
-            return "no connection within " + CONNECT_SECONDS + " s";
-        }
-        return cause instanceof MongoSocketReadException
-                ? "it closes the connection; check the setting tls and the client certificate"
-                : String.valueOf(cause.getMessage());
     }
 
     @Override
     public void close() {
-        client.close();
+        members.close();
     }
 }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.objects.ClientContext;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.ObjectsSettings;
-import dev.trimtab.adapter.kit.objects.SystemClient;
+import dev.trimtab.adapter.kit.objects.SharedClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** What the targets have in common. Each of them reads and writes through a {@link TargetClient}, with its own logins. */
-final class Open5gsClient implements SystemClient {
+final class Open5gsClient implements SharedClient {
     static final List<ObjectKind> KINDS = List.of(Core.CONNECTION, Subscriber.KIND);
 
     private final AdapterContext adapter;
@@ -79,29 +79,15 @@ final class Open5gsClient implements SystemClient {
     }
 
     @Override
-    public void put(WantedObject object, boolean isKnown) {
-        throw new IllegalStateException("only the client of a target writes");
-    }
-
-    @Override
-    public void delete(ObjectKey key) {
-        throw new IllegalStateException("only the client of a target writes");
-    }
-
-    @Override
-    public Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) {
-        throw new IllegalStateException("only the client of a target reads");
-    }
-
-    @Override
     public Optional<Inspector> inspector() {
         return Optional.of(inspector);
     }
 
     @Override
-    public Collection<SystemAlarm> alarms(TargetId target, URI database) {
+    public Collection<SystemAlarm> alarms(TargetId target, URI database) throws BackendException {
         List<SystemAlarm> alarms = new ArrayList<>(inspector.alarms(target, database));
         forTarget(target).connections().cores(database).forEach(core -> alarms.addAll(metrics.alarms(core)));
+        forTarget(target).detachments(database).alarm().ifPresent(alarms::add);
         return alarms;
     }
 

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
@@ -37,6 +38,10 @@ final class SubscriberBatch implements Batch {
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Remark> remarks = new ArrayList<>();
     private final Map<Path, String> refused = new HashMap<>();
+
+    /** The cards that the present portion suspends. */
+    private final List<SubscriberDocument> suspended = new ArrayList<>();
+
     private boolean hasConnection;
 
     /** @param isRelease whether it only gives an adopted document its earlier settings back */
@@ -68,7 +73,7 @@ final class SubscriberBatch implements Batch {
     /** A change of the address that is rolled back leaves the documents to the old address. */
     @Override
     public void delete(ObjectKey key) {
-        if (accepted(key.name()).isPresent()
+        if (shared.context().accepted(key).isPresent()
                 || shared.owners().atAlias(address, key.name()).isEmpty()) {
             deletes.add(key.name());
         }
@@ -128,8 +133,12 @@ final class SubscriberBatch implements Batch {
                 "what the database has"));
     }
 
+    /** Also under another address of this database: a new first host adopts nothing anew. */
     private Optional<Subscriber> accepted(String imsi) {
-        return shared.context().accepted(Subscriber.key(address, imsi)).map(Subscriber::of);
+        return Stream.concat(Stream.of(address), shared.owners().aliases(address))
+                .flatMap(one -> shared.context().accepted(Subscriber.key(one, imsi)).stream())
+                .findFirst()
+                .map(Subscriber::of);
     }
 
     private Subscriber wanted(String imsi) {
@@ -184,7 +193,10 @@ final class SubscriberBatch implements Batch {
         }
         shared.context().fence().check();
         shared.numbers().keep(database, own);
+        Detachments detachments = client.detachments(address);
+        var _ = detachments.prepare(own); // a deleted card has no node for a remark
         remove(database, own.stream().map(found -> found.document().get("_id")).toList());
+        detachments.send(imsis);
     }
 
     private void remove(Database database, List<BsonValue> ids) throws BackendException {
@@ -208,6 +220,7 @@ final class SubscriberBatch implements Batch {
     }
 
     private void put(Database database, List<String> imsis) throws BackendException {
+        suspended.clear();
         List<WriteModel<BsonDocument>> updates = new ArrayList<>();
         List<BsonValue> leftovers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -232,7 +245,13 @@ final class SubscriberBatch implements Batch {
             }
         }
         remove(database, leftovers);
+        Detachments detachments = client.detachments(address);
+        Optional<String> lasts = detachments.prepare(suspended);
         write(database, updates);
+        detachments.send(
+                imsis.stream().filter(imsi -> wanted(imsi).isSuspended()).toList());
+        lasts.ifPresent(reason -> suspended.forEach(found -> remarks.add(new Remark(
+                putOf(found.imsi()).card, Remark.Status.DIFFERS, reason, "the session that it has, if any", true))));
         if (!missing.isEmpty()) {
             insert(database, missing);
         }
@@ -262,12 +281,7 @@ final class SubscriberBatch implements Batch {
         if (wanted.isSuspended()
                 && next.isSuspended()
                 && !(held.isSuspended() && accepted.orElse(held).isSuspended())) {
-            remarks.add(new Remark(
-                    putOf(found.imsi()).card,
-                    Remark.Status.DIFFERS,
-                    ChangeEffects.SESSION_LASTS,
-                    "the session that it has, if any",
-                    true));
+            suspended.add(found);
         } else if (!wanted.isHeldBy(next)) {
             noteDrift(found.imsi());
         }

@@ -63,6 +63,13 @@ final class TargetClient implements SystemClient {
         return database;
     }
 
+    Detachments detachments(URI address) throws BackendException {
+        return new Detachments(
+                connections.database(address),
+                connections.cores(address),
+                shared.context().fence());
+    }
+
     boolean isOfOthers(URI database, String imsi) {
         return shared.owners().isOfOthers(target, database, imsi);
     }
@@ -280,7 +287,20 @@ final class TargetClient implements SystemClient {
 
     @Override
     public List<String> warnings(List<ObjectChange> changes) {
-        return new ChangeEffects(target, shared.owners(), changes).warnings();
+        List<String> warnings = new ArrayList<>(new ChangeEffects(target, shared.owners(), changes)
+                .warnings(database -> Detachments.timing(database, connections.cores(database))));
+        changes.stream()
+                .map(change -> switch (change) {
+                    case ObjectChange.Added(WantedObject after) ->
+                        after.body().path(Core.UNUSED_OPTIONS).asText();
+                    case ObjectChange.Updated(WantedObject _, WantedObject after) ->
+                        after.body().path(Core.UNUSED_OPTIONS).asText();
+                    case ObjectChange.Deleted _, ObjectChange.Released _ -> "";
+                })
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .forEach(warnings::add);
+        return warnings;
     }
 
     @Override
@@ -309,6 +329,7 @@ final class TargetClient implements SystemClient {
     @Override
     public Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
         var _ = connect(system);
+        detachments(system).finish();
         return Optional.empty();
     }
 

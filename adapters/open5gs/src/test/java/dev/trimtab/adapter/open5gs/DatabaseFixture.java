@@ -52,7 +52,11 @@ abstract class DatabaseFixture {
 
     @BeforeAll
     void startMongoDb(@TempDir Path data) {
-        mongo = new RealMongoDb(data);
+        mongo = newMongoDb(data);
+    }
+
+    RealMongoDb newMongoDb(Path data) {
+        return new RealMongoDb(data);
     }
 
     @AfterAll

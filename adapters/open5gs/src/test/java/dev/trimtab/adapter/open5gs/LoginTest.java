@@ -65,6 +65,14 @@ class LoginTest extends DatabaseFixture {
         apply();
         assertThat(drift()).isEmpty();
 
+        acme.set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'credentials': 'lab'}}")
+                .set(
+                        "/connectivity-service/core-5g",
+                        "{'endpoint': '%s?authSource=admin&tls=true&authMechanism=SCRAM-SHA-1'}"
+                                .formatted(acme.json().findPath("endpoint").asText()));
+        apply();
+        assertThat(drift()).isEmpty();
+
         Enterprise neighbour = new Enterprise(acme.at("/connectivity-service/core-5g")
                         .path("endpoint")
                         .asText())

@@ -18,6 +18,18 @@ class StateTest extends DatabaseFixture {
     }
 
     @Test
+    void hssCannotFollowASingleServer() throws Exception {
+        acme.addCard(1).set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'hss-follows-changes': true}}");
+        apply();
+        acme.set("/sim-card/0", "{'enable': false}");
+        apply();
+
+        assertThat(documents()).hasSize(1);
+        assertThat(adapter.remarks(ACME)).anyMatch(remark -> remark.reason().contains("until the MME forgets it"));
+        await().until(() -> adapter.state(ACME).contains("no-change-stream"));
+    }
+
+    @Test
     void devicesAndCellsAreAsTheCoreReportsThem() throws Exception {
         IntStream.range(0, 103).forEach(acme::addCard);
         acme.set(

@@ -40,7 +40,7 @@ class TranslationTest {
             /device-group/0/mbr           | {'uplink': '1500'}                                     | whole kbit/s
             /device-group/0/mbr           | {'uplink': '0'}                                        | whole kbit/s
             /connectivity-service/core-5g | {'endpoint': 'mongodb://me:hunter2@core/open5gs'}      | mongodb://HOST:PORT/open5gs
-            /connectivity-service/core-5g | {'endpoint': 'mongodb://core/open5gs?replicaSet=main'} | no options
+            /connectivity-service/core-5g | {'endpoint': 'mongodb://core/open5gs?replicaSit=main'} | replicaSit is not supported
             /connectivity-service/core-5g | {'endpoint': 'http://webui:5000/config'}               | mongodb://HOST:PORT/open5gs""")
     void whatOpen5gsWouldNotEnforceIsRefused(String node, String change, String reason) {
         acme.json()
@@ -98,7 +98,7 @@ class TranslationTest {
                 .isEmpty();
         assertThat(remarks(acme.configuration()).stream().map(remark -> remark.status() + " " + remark.path()))
                 .contains(
-                        "not-sent /site[site-id=lab]/ip-domain[ip-domain-id=pool]/pool-range",
+                        "not-needed /site[site-id=lab]/ip-domain[ip-domain-id=pool]/pool-range",
                         "differs /site[site-id=lab]/device[device-id=d1]/fixed-address[ip-domain=second]/address")
                 .noneMatch(remark -> remark.contains("fixed-address[ip-domain=pool]"));
         JsonNode yaml = new Open5gsTranslation()
