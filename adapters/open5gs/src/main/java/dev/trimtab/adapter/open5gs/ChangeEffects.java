@@ -14,12 +14,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What people should know before they commit changes of one target's subscribers. Asks no database. */
 record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes) {
     static final String SESSION_LASTS =
-            "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
+            "Open5GS neither changes nor ends a running 5G session: it lasts until the device attaches again.";
 
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();
@@ -51,7 +53,8 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                 database.toString(), DestructiveEffect.Kind.DELETE, object.origin(), text.formatted(imsi));
     }
 
-    List<String> warnings() {
+    /** @param timing says when a change reaches the attached devices of a database */
+    List<String> warnings(Function<URI, String> timing) {
         if (!relocated().isEmpty()) {
             return List.of(
                     "The new endpoint must have the subscribers already. If it is another database, the old one keeps its documents, unmanaged.");
@@ -61,16 +64,25 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                         && Open5gsClient.isSubscriber(before))) {
             return List.of("Adopted subscribers stay in the database, and keep their service.");
         }
-        return changes.stream().anyMatch(ChangeEffects::concernsSession) ? List.of(SESSION_LASTS) : List.of();
+        return changes.stream()
+                .flatMap(ChangeEffects::withSession)
+                .filter(Open5gsClient::isSubscriber)
+                .map(WantedObject::system)
+                .distinct()
+                .map(timing)
+                .distinct()
+                .toList();
     }
 
-    private static boolean concernsSession(ObjectChange change) {
+    private static Stream<WantedObject> withSession(ObjectChange change) {
         return switch (change) {
             case ObjectChange.Updated(WantedObject before, WantedObject _) ->
                 Open5gsClient.isSubscriber(before)
-                        && !Subscriber.of(before.body()).isSuspended();
-            case ObjectChange.Deleted(WantedObject before, Ownership _) -> Open5gsClient.isSubscriber(before);
-            case ObjectChange.Added _, ObjectChange.Released _ -> false;
+                                && !Subscriber.of(before.body()).isSuspended()
+                        ? Stream.of(before)
+                        : Stream.empty();
+            case ObjectChange.Deleted(WantedObject before, Ownership _) -> Stream.of(before);
+            case ObjectChange.Added _, ObjectChange.Released _ -> Stream.empty();
         };
     }
 

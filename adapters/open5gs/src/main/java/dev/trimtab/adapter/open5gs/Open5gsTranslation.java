@@ -1,7 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
@@ -62,10 +61,7 @@ final class Open5gsTranslation implements Translation {
             return;
         }
         for (URI database : core.addresses()) {
-            ObjectNode body = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("login", core.login().toString())
-                    .put("metrics", core.metrics().toString());
+            ObjectNode body = core.connectionBody(database);
             var key = Core.connection(target, site, database);
             wanted.add(new WantedObject(key, database, site.path().child("connectivity-service"), body));
         }
