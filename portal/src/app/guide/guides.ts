@@ -26,6 +26,7 @@ import {
   namesOf,
   operationOf,
   placeOf,
+  urlsIn,
 } from '../model/guide';
 import { sameAs } from '../model/mending';
 import { inSentence, label, titleOf } from '../model/names';
@@ -236,8 +237,8 @@ export class Guides {
 
   /** Lets the server use the hosts and credentials of the answers, if this person may decide that. */
   private allowing({ target, asked }: Prepared, answers: Answers): Promise<Operation[]> {
-    const needs = asked.map(({ question, field }) =>
-      needOf(target, question.host ? { calls: {} } : field.schema['x-hint'], answers[question.name]),
+    const needs = asked.flatMap(({ question, field }) =>
+      urlsIn(answers[question.name]).map(text => needOf(target, question.host ? { calls: {} } : field.schema['x-hint'], text)),
     );
     return this.lists.adding(needs.filter(need => !!need));
   }

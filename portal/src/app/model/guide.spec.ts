@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { dependsOnAdapter, fitted, hostOf, mismatch } from './guide';
+import { dependsOnAdapter, fitted, hostOf, mismatch, urlsIn } from './guide';
 import { Guide, Question } from './schema';
 import { hasLines } from './values';
 
@@ -50,6 +50,8 @@ describe('an answer', () => {
 it('knows host and port of a database', () => {
   const urls = ['mongodb://db/x', 'mongodb://[::1]:27018/x', 'mongodb://db:443/x', 'mongodb://db:80/x', 'ftp://db', 'constructor://db'];
   assert.deepEqual(urls.map(hostOf), ['db:27017', '[::1]:27018', 'db:443', 'db:80', undefined, undefined]);
+  assert.deepEqual(urlsIn('mongodb://a:1,b/x?replicaSet=main').map(hostOf), ['a:1', 'b:27017']);
+  assert.equal(hostOf('mongodb://a,b/x'), undefined);
 });
 
 it('tells texts of several lines', () => assert.deepEqual(['a:\n  b: 1\n', 'a\n', 1].map(hasLines), [true, false, false]));

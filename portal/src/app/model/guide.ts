@@ -78,7 +78,7 @@ export function fitted(guide: Guide, adapters: string[]): Guide {
 /** What to say to an answer that has not the form that its question wants. */
 export function mismatch({ host, match = host ? WEB_URL : undefined }: Question, answer: string): string | undefined {
   if (!answer || !match) return undefined;
-  return new RegExp(`^(?:${match.pattern})$`).test(answer) && (!host || hostOf(answer)) ? undefined : match.message;
+  return new RegExp(`^(?:${match.pattern})$`).test(answer) && (!host || urlsIn(answer).every(hostOf)) ? undefined : match.message;
 }
 
 /** The names in the answer to a question that takes several. */
@@ -158,10 +158,16 @@ export function allocating(target: string, leaf: Path, length?: number): Operati
   return { operation: 'allocate', target, path: formatPath(leaf), ...(length ? { value: { length } } : {}) };
 }
 
+/** A URL for each host of a MongoDB connection string. Any other text stays as it is. */
+export function urlsIn(text = ''): string[] {
+  const [, hosts] = text.match(/^mongodb:\/\/([^/@]+)\//) ?? [];
+  return hosts ? hosts.split(',').map(host => `mongodb://${host}`) : [text];
+}
+
 /** Host and port of a URL, as an allow-list has them; nothing for any other text. */
 export function hostOf(text: string): string | undefined {
   const [, scheme = '', rest] = text.match(/^([a-z]+):\/\/(.*)/) ?? [];
-  if (!Object.hasOwn(PORTS, scheme) || !URL.canParse(`http://${rest}`)) return undefined;
+  if (!Object.hasOwn(PORTS, scheme) || urlsIn(text).length > 1 || !URL.canParse(`http://${rest}`)) return undefined;
   // Each of the two drops its own default port.
   const [plain, secure] = [new URL(`http://${rest}`), new URL(`https://${rest}`)];
   return `${plain.hostname}:${plain.port || secure.port || PORTS[scheme]}`;
