@@ -62,9 +62,11 @@ public interface SharedClient extends AutoCloseable {
     /**
      * The client that reads and writes one target's objects, for a {@linkplain dev.trimtab.adapter.kit.Adapter#isShared shared} adapter
      * whose targets have logins of their own. It gets the calls about these objects, their effects and warnings, and {@link SystemClient#configure}. Always the
-     * same answer for a target.
+     * same answer for a target. A client that is no {@link SystemClient} must override it.
      */
-    SystemClient forTarget(TargetId target);
+    default SystemClient forTarget(TargetId target) {
+        return (SystemClient) this;
+    }
 
     /** Called once, before any other call but {@link #kinds}. */
     default void attach(ClientContext context) {}

@@ -7,7 +7,6 @@ import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
-import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -121,11 +120,6 @@ public interface SystemClient extends SharedClient {
     /** The objects that a system holds but did not take into service; they are sent again from time to time. */
     default Set<ObjectKey> idle(URI system, List<WantedObject> wanted) throws BackendException {
         return Set.of();
-    }
-
-    @Override
-    default SystemClient forTarget(TargetId target) {
-        return this;
     }
 
     /** Called before each change with the new configuration, for what the client needs beside objects, such as the name of a login. */
