@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
@@ -38,6 +39,10 @@ final class SubscriberBatch implements Batch {
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Remark> remarks = new ArrayList<>();
     private final Map<Path, String> refused = new HashMap<>();
+
+    /** The cards that the present portion suspends. */
+    private final List<SubscriberDocument> suspended = new ArrayList<>();
+
     private boolean hasConnection;
 
     /** @param isRelease whether it only gives an adopted document its earlier settings back */
@@ -69,7 +74,7 @@ final class SubscriberBatch implements Batch {
     /** A change of the address that is rolled back leaves the documents to the old address. */
     @Override
     public void delete(ObjectKey key) {
-        if (accepted(key.name()).isPresent()
+        if (shared.context().accepted(key).isPresent()
                 || shared.owners().atAlias(address, key.name()).isEmpty()) {
             deletes.add(key.name());
         }
@@ -129,8 +134,12 @@ final class SubscriberBatch implements Batch {
                 "what the database has"));
     }
 
+    /** Also under another address of this database: a new first host adopts nothing anew. */
     private Optional<Subscriber> accepted(String imsi) {
-        return shared.context().accepted(Subscriber.key(address, imsi)).map(Subscriber::of);
+        return Stream.concat(Stream.of(address), shared.owners().aliases(address))
+                .flatMap(one -> shared.context().accepted(Subscriber.key(one, imsi)).stream())
+                .findFirst()
+                .map(Subscriber::of);
     }
 
     private Subscriber wanted(String imsi) {
@@ -188,7 +197,10 @@ final class SubscriberBatch implements Batch {
         Baselines baselines = Baselines.of(database, own);
         own.forEach(found -> baselines.delete(found, accepted(found.imsi()).orElse(null)));
         save(baselines);
+        Detachments detachments = client.detachments(address);
+        var _ = detachments.prepare(own); // a deleted card has no node for a remark
         remove(database, own.stream().map(found -> found.document().get("_id")).toList());
+        detachments.send(imsis);
     }
 
     private void remove(Database database, List<BsonValue> ids) throws BackendException {
@@ -212,6 +224,7 @@ final class SubscriberBatch implements Batch {
     }
 
     private void put(Database database, List<String> imsis) throws BackendException {
+        suspended.clear();
         List<WriteModel<BsonDocument>> updates = new ArrayList<>();
         List<BsonValue> leftovers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -239,7 +252,13 @@ final class SubscriberBatch implements Batch {
         }
         save(baselines);
         remove(database, leftovers);
+        Detachments detachments = client.detachments(address);
+        Optional<String> lasts = detachments.prepare(suspended);
         write(database, updates);
+        detachments.send(
+                imsis.stream().filter(imsi -> wanted(imsi).isSuspended()).toList());
+        lasts.ifPresent(reason -> suspended.forEach(found -> remarks.add(new Remark(
+                putOf(found.imsi()).card, Remark.Status.DIFFERS, reason, "the session that it has, if any", true))));
         if (!missing.isEmpty()) {
             insert(database, missing);
         }
@@ -270,12 +289,7 @@ final class SubscriberBatch implements Batch {
         if (wanted.isSuspended()
                 && next.isSuspended()
                 && !(held.isSuspended() && accepted.orElse(held).isSuspended())) {
-            remarks.add(new Remark(
-                    putOf(found.imsi()).card,
-                    Remark.Status.DIFFERS,
-                    ChangeEffects.SESSION_LASTS,
-                    "the session that it has, if any",
-                    true));
+            suspended.add(found);
         } else if (!wanted.agreesWith(next)) {
             noteDrift(found.imsi());
         }
