@@ -22,7 +22,7 @@ import org.bson.json.JsonWriterSettings;
  * server, and move with a dump of the database. They have no keys. Call {@link #save} before the subscribers are written.
  */
 final class Baselines {
-    static final String COLLECTION = "trimtab_baselines";
+    private static final String COLLECTION = "trimtab_baselines";
 
     /** Fingerprints of the documents that the adapter has made from the baseline. Any other has been edited since. */
     private static final String WRITTEN = "written";

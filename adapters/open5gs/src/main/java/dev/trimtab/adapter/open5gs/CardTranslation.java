@@ -91,9 +91,6 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
                 firstSqn);
         Subscriber subscriber =
                 Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions, total(card, all), List.of());
-if (subscriber.isCapped()) {
-card.differs("imsi", "the total rate", ChangeEffects.CAPPED);
-}
         wanted.add(new WantedObject(
                 Subscriber.key(database, card.text("imsi")), database, card.path(), subscriber.body()));
     }

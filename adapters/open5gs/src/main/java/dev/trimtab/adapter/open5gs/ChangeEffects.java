@@ -24,7 +24,7 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
     static final String SESSION_LASTS =
             "Open5GS neither changes nor ends a running 5G session: it lasts until the device attaches again.";
 
-    static final String CAPPED = "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
+    private static final String CAPPED = "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
 
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();

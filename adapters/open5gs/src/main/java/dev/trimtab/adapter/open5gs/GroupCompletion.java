@@ -59,9 +59,9 @@ record GroupCompletion(ObjectNode configuration, List<WantedObject> configured, 
         for (Group group : groups) {
             group.common(option).ifPresent(value -> edited.add(group.json.withObjectProperty(SessionOptions.CONTAINER).set(option, value.deepCopy())));
         }
-        if (option.equals(SessionOptions.ORDER) && groups.stream().anyMatch(group -> group.members.stream().anyMatch(ObjectNode::isEmpty))) {
-            edited.forEach(container -> container.remove(option)); // a session that is switched off may be the default
-        } else if (!edited.isEmpty() && served(Open5gsTranslation.subscribers(configuration)) < served) {
+        // A session that is switched off may be the default.
+        boolean isUnknown = option.equals(SessionOptions.ORDER) && groups.stream().anyMatch(group -> group.members.stream().anyMatch(ObjectNode::isEmpty));
+        if (isUnknown || (!edited.isEmpty() && served(Open5gsTranslation.subscribers(configuration)) < served)) {
             edited.forEach(container -> container.remove(option));
         }
     }

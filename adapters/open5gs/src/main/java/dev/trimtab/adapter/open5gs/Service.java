@@ -2,7 +2,6 @@ package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import dev.trimtab.plugin.aether.v2_1.QosClasses;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
@@ -25,6 +24,7 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
     private static final int DEFAULT_QCI = 9;
 
     private static final int DEFAULT_ARP = 8;
+    private static final int GUARANTEED_QCI_MAX = 4;
 
     /**
      * The services of a site, by the identifiers of their groups.
@@ -89,11 +89,11 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
             quality.notSent(leaf, "Open5GS has no such field: the 5QI implies it.");
         }
         int qci = quality.number("qci", DEFAULT_QCI);
-        if (QosClasses.isGuaranteed(qci)) {
+        if (qci <= GUARANTEED_QCI_MAX) {
             group.differs(
                     "traffic-class",
                     "no guaranteed bit rate",
-                    "The default flow of a session has no guaranteed bit rate, which this 5QI needs.");
+                    "The default flow of a session has no guaranteed bit rate, which 5QI 1 to 4 need.");
         }
         Limit rate = Rates.of(group.container("mbr"), total(group));
         if (rate.equals(Limit.NONE) && generation(slice).equals("5g")) {

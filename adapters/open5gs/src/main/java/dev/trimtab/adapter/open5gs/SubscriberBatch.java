@@ -123,7 +123,8 @@ final class SubscriberBatch implements Batch {
 
     /** Whether what others have done to a document has to stay. */
     private boolean keepsDrift(String imsi) {
-        return accepted(imsi).isPresent() && !shared.context().correctsDrift(Subscriber.key(address, imsi));
+        ObjectKey key = Subscriber.key(address, imsi);
+return accepted(imsi).isPresent() ? !shared.context().correctsDrift(key) : shared.context().undoesImport(key);
     }
 
     private void noteDrift(String imsi) {

@@ -47,7 +47,7 @@ class UndoPropertyTest extends DatabaseFixture {
     @MethodSource("seeds")
     void undoRestoresEveryDocument(int seed) throws Exception {
         random.setSeed(seed * 0x9E3779B97F4A7C15L);
-        reportsDrift = seed % 4 < 2;
+        reportsDrift = seed % 3 == 0;
         boolean isOld = seed % 2 == 0;
         subscribers.insertMany(IntStream.range(0, CARDS).mapToObj(number -> subscriber(number, isOld)).toList());
         List<String> planted = documents();

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import org.bson.BsonDocument;
 import java.util.List;
 import java.util.Set;
 import java.util.Optional;
@@ -123,6 +124,24 @@ class VoiceTest extends DatabaseFixture {
 
         assertThat(drift()).isEmpty();
         assertThat(documents()).isEqualTo(edited);
+    }
+
+    @Test
+    void rateThatRelease05TookFromTheTotalComesBack() throws Exception {
+        subscribers.updateMany(Filters.empty(), Updates.combine(Updates.popLast("slice.0.session"), Updates.set("ambr.downlink", BsonDocument.parse("{value: 100, unit: 2}"))));
+        take(true);
+        Configuration earlier = acme.configuration();
+        List<String> before = documents();
+        acme.set("/device-group/0/mbr", "{'downlink': '50000000'}");
+        apply();
+        assertThat(apns(1).getFirst().totalDownlink()).isEqualTo(100_000_000);
+        acme.set("/device-group/0/mbr", "{'downlink': '200000000'}");
+        apply();
+        assertThat(apns(1).getFirst().downlink()).isEqualTo(200_000_000);
+
+        undoTo(earlier);
+
+        assertThat(documents()).isEqualTo(before);
     }
 
     @Test

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import dev.trimtab.plugin.aether.v2_1.QosClasses;
 import java.util.List;
 
 /** A traffic class as the webconsole takes it. A figure that the model leaves to the core gets the one used here. */
@@ -52,8 +51,10 @@ final class TrafficClasses {
         return trafficClass.path("name").asText().startsWith(DEFAULT);
     }
 
+    /** Source: 3GPP TS 23.501, table 5.7.4-1. */
     static boolean isGuaranteed(JsonNode trafficClass) {
-        return QosClasses.isGuaranteed(trafficClass.path("qci").asInt());
+        int qci = trafficClass.path("qci").asInt();
+return qci <= 4 || (qci >= 65 && qci <= 67) || (qci >= 71 && qci <= 76) || (qci >= 82 && qci <= 90);
     }
 
     /** What reaches a device of a class, for people and for comparison. */

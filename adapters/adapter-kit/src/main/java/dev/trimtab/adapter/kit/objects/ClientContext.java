@@ -91,6 +91,11 @@ public interface ClientContext {
         return true;
     }
 
+    /** Whether the change only takes back an import. An object whose deletion that import took in should then stay missing. */
+    default boolean undoesImport(ObjectKey key) {
+        return false;
+    }
+
     /** The node that an object in the ledger was made from. */
     default Optional<Path> origin(ObjectKey key) {
         return Optional.empty();

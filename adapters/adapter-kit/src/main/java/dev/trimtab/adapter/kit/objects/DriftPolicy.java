@@ -4,6 +4,8 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,6 +22,7 @@ final class DriftPolicy {
     private static final String REPORTS = "reports-drift/";
     private static final int CORRECTIONS_MAX = 1000;
 
+    private final Set<TargetId> undoingImport = ConcurrentHashMap.newKeySet();
     private final Storage storage;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
@@ -89,5 +92,18 @@ final class DriftPolicy {
 
     synchronized List<Inspector.Difference> takeCorrections(TargetId target) {
         return List.copyOf(Objects.requireNonNullElse(corrected.remove(target), Set.of()));
+    }
+
+    void noteChange(TargetId target, boolean undoesImport) {
+        if (undoesImport) {
+            undoingImport.add(target);
+        } else {
+            undoingImport.remove(target);
+        }
+    }
+
+    /** Whether the target's last change only takes back an import. */
+    boolean undoesImport(TargetId target) {
+        return undoingImport.contains(target);
     }
 }

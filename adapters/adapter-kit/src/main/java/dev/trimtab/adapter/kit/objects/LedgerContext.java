@@ -131,6 +131,11 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
+    public boolean undoesImport(ObjectKey key) {
+        return ledgers.owner(key).filter(drift::undoesImport).isPresent();
+    }
+
+    @Override
     public Optional<Path> origin(ObjectKey key) {
         return ledgers.owning(key).flatMap(ledger -> ledger.origin(key));
     }

@@ -217,6 +217,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
         drift.set(target, info.reportsDrift());
+        drift.noteChange(target, info.undoesImport());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
