@@ -1,21 +1,22 @@
 package dev.trimtab.adapter.open5gs;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.Collection;
-import java.util.stream.Stream;
 import java.util.function.Predicate;
-import org.bson.BsonDocument;
+import java.util.stream.Stream;
 import org.bson.BsonArray;
-import org.bson.BsonString;
 import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+
 /**
  * The sessions and the total rate of a subscriber before the adapter changed them. Each write makes them anew from these, so the same
  * configuration always gives the same document. Source: ADR 139.
@@ -42,14 +43,22 @@ final class Baseline {
         ambr = Fields.document(stored, "ambr");
         lacksDefault = BsonBoolean.TRUE.equals(stored.get("lacks_default"));
         imported = new TreeSet<>(Fields.texts(stored, "imported"));
-        Fields.array(stored, "origins").forEach(pair -> origins.put(Fields.text(pair.asDocument(), "of"), Fields.text(pair.asDocument(), "is")));
+        Fields.array(stored, "origins")
+                .forEach(pair ->
+                        origins.put(Fields.text(pair.asDocument(), "of"), Fields.text(pair.asDocument(), "is")));
     }
 
     BsonDocument stored() {
         var pairs = new BsonArray();
-        origins.forEach((key, origin) -> pairs.add(new BsonDocument("of", new BsonString(key)).append("is", new BsonString(origin))));
-        return new BsonDocument("slice", new BsonArray(entries.stream().map(SessionEntry::alone).toList()))
-                .append("ambr", ambr).append("lacks_default", BsonBoolean.valueOf(lacksDefault)).append("origins", pairs).append("imported", Fields.texts(List.copyOf(imported)));
+        origins.forEach((key, origin) ->
+                pairs.add(new BsonDocument("of", new BsonString(key)).append("is", new BsonString(origin))));
+        return new BsonDocument(
+                        "slice",
+                        new BsonArray(entries.stream().map(SessionEntry::alone).toList()))
+                .append("ambr", ambr)
+                .append("lacks_default", BsonBoolean.valueOf(lacksDefault))
+                .append("origins", pairs)
+                .append("imported", Fields.texts(List.copyOf(imported)));
     }
 
     /** Starts again from a document that others have written. The sessions that it lacks keep their places, since they may come back. */
@@ -59,17 +68,25 @@ final class Baseline {
         Set<String> absent = new HashSet<>();
         int place = 0;
         for (SessionEntry old : entries) {
-            Optional<SessionEntry> successor = first(present, one -> origin(one.key()).key().equals(old.key()));
+            Optional<SessionEntry> successor =
+                    first(present, one -> origin(one.key()).key().equals(old.key()));
             if (successor.isPresent()) {
                 place = all.indexOf(successor.get()) + 1;
             } else {
-                all.add(place++, new SessionEntry(first(present, one -> one.sliceId() == old.sliceId()).orElse(old).slice(), old.session()));
+                all.add(
+                        place++,
+                        new SessionEntry(
+                                first(present, one -> one.sliceId() == old.sliceId())
+                                        .orElse(old)
+                                        .slice(),
+                                old.session()));
                 absent.add(old.key());
             }
         }
         origins.values().retainAll(absent);
         entries = all;
- lacksDefault = !present.isEmpty() && present.stream().map(SessionEntry::slice).noneMatch(Baseline::isDefault);
+        lacksDefault =
+                !present.isEmpty() && present.stream().map(SessionEntry::slice).noneMatch(Baseline::isDefault);
         ambr = Fields.document(document, "ambr");
     }
 
@@ -85,9 +102,12 @@ final class Baseline {
     BsonDocument render(Subscriber wanted, List<Session> present) {
         findOrigins(wanted.sessions(), present);
         var fields = new BsonDocument("ambr", ambr.clone());
-        Limit total = wanted.total().choose(wanted.total(), Limit.highest(Stream.of(Rates.read(fields, "ambr"), wanted.highestRate())));
+        Limit total = wanted.total()
+                .choose(wanted.total(), Limit.highest(Stream.of(Rates.read(fields, "ambr"), wanted.highestRate())));
         Rates.write(fields, "ambr", total);
-        List<Session> sessions = wanted.sessions().stream().sorted(Comparator.comparingInt(this::rank)).toList();
+        List<Session> sessions = wanted.sessions().stream()
+                .sorted(Comparator.comparingInt(this::rank))
+                .toList();
         List<BsonDocument> slices = new ArrayList<>();
         for (List<Session> ofSlice : Session.arranged(sessions)) {
             var edited = new BsonArray();
@@ -95,7 +115,8 @@ final class Baseline {
                 SessionEntry entry = source(session, sessions);
                 Limit own = Rates.read(entry.session(), "ambr");
                 // Without a configured total, a rate above the document's total is as good as that total.
-                Limit rate = wanted.total().choose(session.rate(), session.rate().changed(own.atMost(total), own));
+                Limit rate =
+                        wanted.total().choose(session.rate(), session.rate().changed(own.atMost(total), own));
                 edited.add(entry.edited(session.with(rate), imported));
             }
             slices.add(slice(ofSlice.getFirst()).append("session", edited));
@@ -110,26 +131,37 @@ final class Baseline {
     /** A new session continues one with its DNN, or else one that leaves in the same change. */
     private void findOrigins(List<Session> wanted, List<Session> present) {
         List<Session> leaving = new ArrayList<>(present);
-        leaving.removeIf(one -> one.in(wanted).isPresent() || wanted.stream().anyMatch(other -> origin(other).equals(origin(one))));
+        leaving.removeIf(one -> one.in(wanted).isPresent()
+                || wanted.stream().anyMatch(other -> origin(other).equals(origin(one))));
         for (Session session : unknown(wanted)) {
             Predicate<SessionEntry> hasDnn = entry -> entry.dnn().equals(session.dnn());
             Optional<Session> moved = first(leaving, one -> one.dnn().equals(session.dnn()));
             moved.ifPresent(leaving::remove);
             moved.map(this::origin)
-                    .or(() -> first(entries, hasDnn.and(entry -> wanted.stream().map(this::origin).noneMatch(entry::equals))))
-                    .or(() -> first(origins.keySet(), key -> key.endsWith("/" + session.dnn())).map(this::origin))
+                    .or(() -> first(
+                            entries,
+                            hasDnn.and(
+                                    entry -> wanted.stream().map(this::origin).noneMatch(entry::equals))))
+                    .or(() -> first(origins.keySet(), key -> key.endsWith("/" + session.dnn()))
+                            .map(this::origin))
                     .or(() -> first(entries, hasDnn))
                     .ifPresent(entry -> origins.put(SessionEntry.key(session), entry.key()));
         }
         for (Session session : unknown(wanted)) {
-            Optional<Session> renamed = first(leaving, one -> one.slice() == session.slice()).or(() -> leaving.stream().findFirst());
+            Optional<Session> renamed = first(leaving, one -> one.slice() == session.slice())
+                    .or(() -> leaving.stream().findFirst());
             renamed.ifPresent(leaving::remove);
-            origins.put(SessionEntry.key(session), renamed.map(one -> origin(one).key()).orElse(""));
+            origins.put(
+                    SessionEntry.key(session),
+                    renamed.map(one -> origin(one).key()).orElse(""));
         }
     }
 
     private List<Session> unknown(List<Session> sessions) {
-        return sessions.stream().filter(one -> !origins.containsKey(SessionEntry.key(one)) && origin(one).equals(SessionEntry.EMPTY)).toList();
+        return sessions.stream()
+                .filter(one -> !origins.containsKey(SessionEntry.key(one))
+                        && origin(one).equals(SessionEntry.EMPTY))
+                .toList();
     }
 
     private SessionEntry origin(Session session) {
@@ -137,13 +169,15 @@ final class Baseline {
     }
 
     private SessionEntry origin(String key) {
-        return first(entries, entry -> entry.key().equals(origins.getOrDefault(key, key))).orElse(SessionEntry.EMPTY);
+        return first(entries, entry -> entry.key().equals(origins.getOrDefault(key, key)))
+                .orElse(SessionEntry.EMPTY);
     }
 
     /** Of several sessions with one origin, all but one get a copy. */
     private SessionEntry source(Session session, List<Session> all) {
         SessionEntry origin = origin(session);
-        Optional<Session> heir = first(all, one -> SessionEntry.key(one).equals(origin.key())).or(() -> first(all, one -> origin(one).equals(origin)));
+        Optional<Session> heir = first(all, one -> SessionEntry.key(one).equals(origin.key()))
+                .or(() -> first(all, one -> origin(one).equals(origin)));
         return heir.equals(Optional.of(session)) ? origin : origin.copy();
     }
 
@@ -153,7 +187,9 @@ final class Baseline {
     }
 
     private BsonDocument slice(Session session) {
-        return first(entries, entry -> entry.sliceId() == session.slice()).orElseGet(() -> origin(session)).sliceOf(session);
+        return first(entries, entry -> entry.sliceId() == session.slice())
+                .orElseGet(() -> origin(session))
+                .sliceOf(session);
     }
 
     private static boolean isDefault(BsonDocument slice) {

@@ -1,21 +1,21 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Collection;
-import java.util.Collections;
-import org.bson.BsonDocument;
-import org.bson.BsonArray;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.adapter.kit.BackendException;
 import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.WriteModel;
 import com.mongodb.client.model.ReplaceOneModel;
 import com.mongodb.client.model.ReplaceOptions;
+import com.mongodb.client.model.WriteModel;
+import dev.trimtab.adapter.kit.BackendException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Baseline}s of some cards, for one round of writes. A collection beside the subscribers has them, so they outlive a restore of the
@@ -32,7 +32,8 @@ final class Baselines {
     /** The other fields of a deleted document. */
     private static final String REST = "rest";
 
-    private static final JsonWriterSettings WITH_TYPES = JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
+    private static final JsonWriterSettings WITH_TYPES =
+            JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
 
     private final Database database;
     private final Map<String, BsonDocument> stored = new HashMap<>();
@@ -52,15 +53,26 @@ final class Baselines {
     }
 
     static Baselines of(Database database, Collection<SubscriberDocument> documents) throws BackendException {
-        return new Baselines(database, documents.stream().filter(SubscriberDocument::exists).map(Baselines::card).toList());
+        return new Baselines(
+                database,
+                documents.stream()
+                        .filter(SubscriberDocument::exists)
+                        .map(Baselines::card)
+                        .toList());
     }
 
     /** @param before as it was last accepted; null at an adoption */
-    Next update(SubscriberDocument found, Subscriber held, @Nullable Subscriber before, Subscriber wanted, boolean keepsDrift) {
+    Next update(
+            SubscriberDocument found,
+            Subscriber held,
+            @Nullable Subscriber before,
+            Subscriber wanted,
+            boolean keepsDrift) {
         BsonDocument record = record(card(found));
         var edits = new KeptEdits(keepsDrift ? Fields.texts(record, EDITS) : List.of());
         Subscriber next = keepsDrift && before != null ? edits.merge(before, wanted, held) : wanted;
-        if (CardTranslation.problem(next.sessions()).isPresent() || (record.isEmpty() && before == null && next.isServedBy(held))) {
+        if (CardTranslation.problem(next.sessions()).isPresent()
+                || (record.isEmpty() && before == null && next.isServedBy(held))) {
             return new Next(next, new BsonDocument());
         }
         Baseline baseline = baseline(found, before);
@@ -77,8 +89,11 @@ final class Baselines {
         Secrets secrets = next.secrets();
         String card = secrets == null || next.keys().equals(held.keys()) ? card(found) : secrets.card(found.imsi());
         if (differs || !card.equals(card(found))) {
-            put(card, baseline.stored().append(EDITS, Fields.texts(edits.stored()))
-                    .append(WRITTEN, Fields.texts(List.of(fingerprint(fields), unwritten(present, before)))));
+            put(
+                    card,
+                    baseline.stored()
+                            .append(EDITS, Fields.texts(edits.stored()))
+                            .append(WRITTEN, Fields.texts(List.of(fingerprint(fields), unwritten(present, before)))));
         }
         return new Next(next, differs ? fields : new BsonDocument());
     }
@@ -89,9 +104,16 @@ final class Baselines {
         rest.keySet().removeAll(SubscriberDocument.OF_THE_CORE);
         List.of("security", "slice", "ambr").forEach(rest::remove);
         if (before == null || !before.msisdn().isEmpty()) {
-            rest.put("msisdn", Fields.texts(Fields.texts(rest, "msisdn").stream().skip(1).toList()));
+            rest.put(
+                    "msisdn",
+                    Fields.texts(Fields.texts(rest, "msisdn").stream().skip(1).toList()));
         }
-        put(card(found), baseline(found, before).stored().append(REST, rest).append(WRITTEN, Fields.texts(List.of(fingerprint(found.document())))));
+        put(
+                card(found),
+                baseline(found, before)
+                        .stored()
+                        .append(REST, rest)
+                        .append(WRITTEN, Fields.texts(List.of(fingerprint(found.document())))));
     }
 
     /** The fields of a new document. A card that had one before gets its fields back. */
@@ -129,7 +151,9 @@ final class Baselines {
     }
 
     private static String fingerprint(BsonDocument document) {
-        return Secrets.fingerprint(new BsonDocument("ambr", Fields.document(document, "ambr")).append("slice", new BsonArray(Fields.array(document, "slice"))).toJson(WITH_TYPES));
+        return Secrets.fingerprint(new BsonDocument("ambr", Fields.document(document, "ambr"))
+                .append("slice", new BsonArray(Fields.array(document, "slice")))
+                .toJson(WITH_TYPES));
     }
 
     private static String card(SubscriberDocument found) {

@@ -89,8 +89,13 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
                 hex(keys, "op", ""),
                 card.optionalText(MSISDN).orElse(""),
                 firstSqn);
-        Subscriber subscriber =
-                Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions, total(card, all), List.of());
+        Subscriber subscriber = Subscriber.of(
+                secrets,
+                hex(keys, "amf", DEFAULT_AMF),
+                !isActive(card) || enabled.isEmpty(),
+                sessions,
+                total(card, all),
+                List.of());
         wanted.add(new WantedObject(
                 Subscriber.key(database, card.text("imsi")), database, card.path(), subscriber.body()));
     }
@@ -98,8 +103,11 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
     /** A group that is switched off counts too, so that the other sessions keep their limit. */
     private static Limit total(ConfigNode card, List<Service> all) {
         Limit total = Limit.highest(all.stream().map(Service::total));
-        if (all.stream().map(Service::total).anyMatch(own -> !own.choose(total, own).equals(own))) {
-            card.differs("imsi", "the highest total rate", "The groups of its device differ in open5gs/subscriber-mbr.");
+        if (all.stream()
+                .map(Service::total)
+                .anyMatch(own -> !own.choose(total, own).equals(own))) {
+            card.differs(
+                    "imsi", "the highest total rate", "The groups of its device differ in open5gs/subscriber-mbr.");
         }
         return total;
     }

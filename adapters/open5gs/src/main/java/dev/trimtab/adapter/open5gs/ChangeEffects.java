@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
@@ -24,7 +23,8 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
     static final String SESSION_LASTS =
             "Open5GS neither changes nor ends a running 5G session: it lasts until the device attaches again.";
 
-    private static final String CAPPED = "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
+    private static final String CAPPED =
+            "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
 
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();
@@ -33,8 +33,7 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
             if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
                     && Open5gsClient.isSubscriber(before)
                     && !relocated.contains(before.key())) {
-                effects.add(
-                        effect(before, "deletes the subscriber %s"));
+                effects.add(effect(before, "deletes the subscriber %s"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
                     && Subscriber.of(after.body()).sessions().size()
                             < Subscriber.of(before.body()).sessions().size()) {
@@ -64,21 +63,33 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
         Subscriber before = Subscriber.of(was.body());
         Subscriber after = Subscriber.of(now.body());
         List<String> found = new ArrayList<>();
-        if (after.isCapped() && !(after.total().equals(before.total()) && after.highestRate().equals(before.highestRate()))) {
+        if (after.isCapped()
+                && !(after.total().equals(before.total()) && after.highestRate().equals(before.highestRate()))) {
             found.add(CAPPED);
         }
-        boolean dropsOption = after.sessions().stream().anyMatch(session -> session.in(before.sessions())
-                .map(List::of).orElseGet(() -> before.sessions().stream().filter(one -> one.in(after.sessions()).isEmpty()).toList())
-                .stream().anyMatch(one -> !one.options().within(session.options()).equals(one.options())));
+        boolean dropsOption = after.sessions().stream()
+                .anyMatch(session -> session
+                        .in(before.sessions())
+                        .map(List::of)
+                        .orElseGet(() -> before.sessions().stream()
+                                .filter(one -> one.in(after.sessions()).isEmpty())
+                                .toList())
+                        .stream()
+                        .anyMatch(
+                                one -> !one.options().within(session.options()).equals(one.options())));
         if (dropsOption || !after.total().choose(before.total(), Limit.NONE).equals(before.total())) {
-            found.add("Where a group no longer sets an option under open5gs, each subscriber has its original value. To remove PCC rules, keep pcc-rules and empty it.");
+            found.add(
+                    "Where a group no longer sets an option under open5gs, each subscriber has its original value. To remove PCC rules, keep pcc-rules and empty it.");
         }
         return found.stream();
     }
 
     /** @param timing says when a change reaches the attached devices of a database */
     List<String> warnings(Function<URI, String> timing) {
-        return Stream.concat(ofDelivery(timing).stream(), changes.stream().flatMap(ChangeEffects::surprises).distinct()).toList();
+        return Stream.concat(
+                        ofDelivery(timing).stream(),
+                        changes.stream().flatMap(ChangeEffects::surprises).distinct())
+                .toList();
     }
 
     private List<String> ofDelivery(Function<URI, String> timing) {

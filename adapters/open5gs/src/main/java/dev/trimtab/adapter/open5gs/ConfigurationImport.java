@@ -1,27 +1,24 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.function.Predicate;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
-import dev.trimtab.adapter.kit.BackendRefusedException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bson.BsonDocument;
-import org.bson.BsonValue;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /** Adds the subscribers of databases to a copy of a configuration, each at the site that its IMSI fits. Used once. */
 final class ConfigurationImport {
@@ -83,7 +80,10 @@ final class ConfigurationImport {
 
     List<URI> databases() {
         return ConfigNode.root(configuration).entries(Core.SITES, "site-id").stream()
-                .flatMap(site -> Core.find(site).stream()).flatMap(core -> core.addresses().stream()).distinct().toList();
+                .flatMap(site -> Core.find(site).stream())
+                .flatMap(core -> core.addresses().stream())
+                .distinct()
+                .toList();
     }
 
     void add(URI database, SubscriberDocument found) {
@@ -98,13 +98,17 @@ final class ConfigurationImport {
 
     /** Whether the configuration has all that is a card's or a device's own, and its groups fit. */
     private static boolean describes(Subscriber wanted, Subscriber held) {
-        return wanted.isHeldBy(held) && wanted.msisdn().equals(held.msisdn()) && wanted.addresses().equals(held.addresses());
+        return wanted.isHeldBy(held)
+                && wanted.msisdn().equals(held.msisdn())
+                && wanted.addresses().equals(held.addresses());
     }
 
     private void take(ObjectKey key, List<String> rest) {
         String imsi = key.name();
         List<SiteImport> candidates = sites.getOrDefault(key.endpoint(), List.of());
-        Optional<SiteImport> site = candidates.stream().filter(one -> one.has(imsi)).findFirst()
+        Optional<SiteImport> site = candidates.stream()
+                .filter(one -> one.has(imsi))
+                .findFirst()
                 .or(() -> candidates.stream().filter(one -> one.fits(imsi)).findFirst());
         Subscriber held = documents.get(key);
         try {
@@ -114,7 +118,8 @@ final class ConfigurationImport {
                 count("subscribers whose IMSI fits the imsi-definition of no site");
             } else {
                 site.get().add(key.endpoint(), imsi, held, Objects.requireNonNull(held.secrets()));
-                rest.forEach(text -> count(text + "; subscribers such as " + examples.computeIfAbsent(text, _ -> imsi)));
+                rest.forEach(
+                        text -> count(text + "; subscribers such as " + examples.computeIfAbsent(text, _ -> imsi)));
             }
         } catch (MisfitException e) {
             leaveOut("subscriber " + imsi, String.valueOf(e.getMessage()));
@@ -139,7 +144,8 @@ final class ConfigurationImport {
 
     /** @param wasDelivered tells a document that somebody has deleted from one that is still to be written */
     Inspector.Discovery discovery(Predicate<ObjectKey> wasDelivered) throws BackendRefusedException {
-        List<String> incomplete = new GroupCompletion(configuration, configured, documents, unreadable.keySet()).complete();
+        List<String> incomplete =
+                new GroupCompletion(configuration, configured, documents, unreadable.keySet()).complete();
         readSites();
         for (WantedObject object : Open5gsTranslation.subscribers(configuration)) {
             ObjectKey key = object.key();
@@ -148,7 +154,9 @@ final class ConfigurationImport {
                 undescribed.remove(key);
             } else if (!undescribed.containsKey(key) && wasDelivered.test(key)) {
                 sites.getOrDefault(key.endpoint(), List.of()).forEach(site -> site.remove(key.endpoint(), key.name()));
-                leaveOut("subscriber " + key.name(), "the database no longer has it, so its device leaves its groups; the card stays");
+                leaveOut(
+                        "subscriber " + key.name(),
+                        "the database no longer has it, so its device leaves its groups; the card stays");
             }
         }
         undescribed.forEach(this::take);

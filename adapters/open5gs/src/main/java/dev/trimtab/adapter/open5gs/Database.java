@@ -44,7 +44,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
-import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
@@ -184,8 +183,13 @@ final class Database implements AutoCloseable {
     /** The IMSIs of those who have a fixed address. */
     Map<String, Set<String>> holders(Collection<String> addresses) throws BackendException {
         Map<String, Set<String>> holders = new HashMap<>();
-        for (BsonDocument document : find(SUBSCRIBERS, Filters.or(Filters.in("slice.session.ue.ipv4", addresses), Filters.in("slice.session.ue.addr", addresses)))) {
-SubscriberDocument.sessionEntries(document).map(SubscriberDocument::address)
+        for (BsonDocument document : find(
+                SUBSCRIBERS,
+                Filters.or(
+                        Filters.in("slice.session.ue.ipv4", addresses),
+                        Filters.in("slice.session.ue.addr", addresses)))) {
+            SubscriberDocument.sessionEntries(document)
+                    .map(SubscriberDocument::address)
                     .forEach(fixed -> holders.computeIfAbsent(fixed, _ -> new HashSet<>())
                             .add(SubscriberDocument.imsiOf(document)));
         }

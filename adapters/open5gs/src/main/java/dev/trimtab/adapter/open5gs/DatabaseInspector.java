@@ -135,8 +135,7 @@ final class DatabaseInspector implements Inspector {
                     wanted.isSuspended() ? "suspended" : "active"));
         }
         if (!wanted.isServedBy(held)) {
-            return Optional.of(difference(
-                    object, held.seenAs(wanted).service(), wanted.service()));
+            return Optional.of(difference(object, held.seenAs(wanted).service(), wanted.service()));
         }
         return wanted.isHeldBy(held)
                 ? Optional.empty()
@@ -175,7 +174,7 @@ final class DatabaseInspector implements Inspector {
             for (List<String> imsis : Database.portions(imsis(client, database, result))) {
                 for (SubscriberDocument found : database.read(imsis).values()) {
                     if (found.exists()) {
-result.add(address, found);
+                        result.add(address, found);
                     }
                 }
             }

@@ -1,33 +1,20 @@
 package dev.trimtab.adapter.open5gs;
 
-import com.google.common.collect.Streams;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
-import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonInt64;
 import org.bson.BsonNull;
-import org.bson.BsonNumber;
 import org.bson.BsonObjectId;
 import org.bson.BsonString;
 import org.bson.BsonValue;
@@ -57,9 +44,15 @@ final class DocumentWrites {
     }
 
     /** @param fields all but the card's own */
-    static WriteModel<BsonDocument> insert(String imsi, Subscriber wanted, Secrets secrets, long sequenceNumber, BsonDocument fields) {
-        var document = new BsonDocument("_id", id(imsi)).append("imsi", name(imsi, wanted))
-                .append("security", keys(secrets).append("amf", new BsonString(wanted.amf())).append("sqn", new BsonInt64(sequenceNumber)));
+    static WriteModel<BsonDocument> insert(
+            String imsi, Subscriber wanted, Secrets secrets, long sequenceNumber, BsonDocument fields) {
+        var document = new BsonDocument("_id", id(imsi))
+                .append("imsi", name(imsi, wanted))
+                .append(
+                        "security",
+                        keys(secrets)
+                                .append("amf", new BsonString(wanted.amf()))
+                                .append("sqn", new BsonInt64(sequenceNumber)));
         document.putAll(fields);
         if (!secrets.msisdn().isEmpty()) {
             document.put("msisdn", numbers(secrets, fields, false));
@@ -72,7 +65,8 @@ final class DocumentWrites {
      *
      * @param hadMsisdn whether the card had a phone number before this change
      */
-    static Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber held, Baselines.Next next, boolean hadMsisdn) {
+    static Optional<WriteModel<BsonDocument>> update(
+            SubscriberDocument found, Subscriber held, Baselines.Next next, boolean hadMsisdn) {
         Subscriber wanted = next.subscriber();
         BsonDocument document = found.document();
         var filter = new BsonDocument("_id", document.get("_id"));
@@ -92,7 +86,9 @@ final class DocumentWrites {
                 && !secrets.msisdn().equals(found.secrets().msisdn())) {
             set.put("msisdn", numbers(secrets, document, hadMsisdn));
         }
-        next.fields().keySet().forEach(field -> filter.put(field, new BsonDocument("$eq", document.get(field, BsonNull.VALUE))));
+        next.fields()
+                .keySet()
+                .forEach(field -> filter.put(field, new BsonDocument("$eq", document.get(field, BsonNull.VALUE))));
         set.putAll(next.fields());
         return set.isEmpty()
                 ? Optional.empty()
@@ -116,8 +112,12 @@ final class DocumentWrites {
     /** The card's phone number, before the operator's own. */
     private static BsonArray numbers(Secrets secrets, BsonDocument document, boolean replacesFirst) {
         List<String> present = Fields.texts(document, "msisdn");
-        return Fields.texts(Stream.concat(Stream.of(secrets.msisdn()), present.stream().skip(replacesFirst || present.size() >= MSISDNS_MAX ? 1 : 0))
-                .filter(number -> !number.isEmpty()).distinct().toList());
+        return Fields.texts(Stream.concat(
+                        Stream.of(secrets.msisdn()),
+                        present.stream().skip(replacesFirst || present.size() >= MSISDNS_MAX ? 1 : 0))
+                .filter(number -> !number.isEmpty())
+                .distinct()
+                .toList());
     }
 
     private static BsonString name(String imsi, Subscriber subscriber) {
@@ -134,5 +134,4 @@ final class DocumentWrites {
     private static BsonValue key(String digits) {
         return digits.isEmpty() ? BsonNull.VALUE : new BsonString(digits.toUpperCase(Locale.ROOT));
     }
-
 }

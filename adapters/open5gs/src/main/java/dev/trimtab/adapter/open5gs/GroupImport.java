@@ -1,18 +1,18 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts imported devices of one site into groups of equal settings. It uses the groups, slices, domains and classes that fit, and adds others. */
 final class GroupImport {
@@ -54,8 +54,7 @@ final class GroupImport {
         this.groups = new EntryList(site, "device-group", "device-group-id");
         services.forEach((group, service) -> {
             if (service.isEnabled()) {
-                groupsBySettings.putIfAbsent(
-                        Settings.of(service), group);
+                groupsBySettings.putIfAbsent(Settings.of(service), group);
             }
             members(group)
                     .all()
@@ -76,13 +75,12 @@ final class GroupImport {
     /** Whether a device is in groups, and has service from none of them. */
     boolean disables(String device) {
         List<String> own = memberships.getOrDefault(device, List.of());
-        return !own.isEmpty() && !enabled.contains(device)
-                && own.stream()
-                        .noneMatch(group -> serves(group, device));
+        return !own.isEmpty() && !enabled.contains(device) && own.stream().noneMatch(group -> serves(group, device));
     }
 
     private boolean serves(String group, String device) {
-        return service(group).isEnabled() && members(group).get(device).path("enable").asBoolean(true);
+        return service(group).isEnabled()
+                && members(group).get(device).path("enable").asBoolean(true);
     }
 
     boolean isInPool(String address) {
@@ -96,7 +94,9 @@ final class GroupImport {
     }
 
     private List<String> groupsOf(URI database, String device) {
-        return memberships.getOrDefault(device, List.of()).stream().filter(group -> service(group).database().equals(database)).toList();
+        return memberships.getOrDefault(device, List.of()).stream()
+                .filter(group -> service(group).database().equals(database))
+                .toList();
     }
 
     /** Takes a device out of its groups at a database, and answers their IP domains. */
@@ -106,7 +106,9 @@ final class GroupImport {
 
     private Set<String> leave(String device, List<String> left) {
         left.forEach(group -> members(group).remove(device));
-        memberships.computeIfPresent(device, (_, own) -> own.stream().filter(group -> !left.contains(group)).toList());
+        memberships.computeIfPresent(
+                device,
+                (_, own) -> own.stream().filter(group -> !left.contains(group)).toList());
         return left.stream().map(group -> service(group).domain()).collect(Collectors.toSet());
     }
 
@@ -121,13 +123,24 @@ final class GroupImport {
     Domains join(URI database, String device, Subscriber held) {
         List<String> own = groupsOf(database, device);
         Set<String> earlier = own.stream().map(group -> service(group).domain()).collect(Collectors.toSet());
-        List<String> paused = own.stream().filter(group -> !serves(group, device) && !disables(device)
-                && service(group).session().in(held.sessions()).isEmpty()).toList();
+        List<String> paused = own.stream()
+                .filter(group -> !serves(group, device)
+                        && !disables(device)
+                        && service(group).session().in(held.sessions()).isEmpty())
+                .toList();
         Map<Session, Settings> exact = new LinkedHashMap<>();
         Map<Settings, String> usable = new LinkedHashMap<>();
-        own.stream().filter(group -> serves(group, device) || disables(device)).forEach(group -> usable.put(Settings.of(service(group)), group));
+        own.stream()
+                .filter(group -> serves(group, device) || disables(device))
+                .forEach(group -> usable.put(Settings.of(service(group)), group));
         for (Session session : Subscriber.inOrder(held.sessions())) {
-            exact.put(session, new Settings(database, session.withoutAddresses(), total(held, session), domain(database, session, earlier)));
+            exact.put(
+                    session,
+                    new Settings(
+                            database,
+                            session.withoutAddresses(),
+                            total(held, session),
+                            domain(database, session, earlier)));
         }
         Map<Session, Settings> near = new LinkedHashMap<>(exact);
         near.replaceAll((session, settings) -> nearest(held, session, settings, usable.keySet()));
@@ -138,11 +151,15 @@ final class GroupImport {
         List<String> next = new ArrayList<>(give(held, chosen, paused) ? paused : List.of());
         Map<Session, String> bySession = new LinkedHashMap<>();
         chosen.forEach((session, settings) -> {
-            next.add(Objects.requireNonNullElseGet(usable.get(settings), () -> groupsBySettings.computeIfAbsent(settings, this::addGroup)));
+            next.add(Objects.requireNonNullElseGet(
+                    usable.get(settings), () -> groupsBySettings.computeIfAbsent(settings, this::addGroup)));
             bySession.put(session, settings.domain);
         });
-        List<String> kept = next.stream().filter(group -> paused.contains(group) || usable.containsValue(group)).toList();
-        Set<String> left = leave(device, own.stream().filter(group -> !kept.contains(group)).toList());
+        List<String> kept = next.stream()
+                .filter(group -> paused.contains(group) || usable.containsValue(group))
+                .toList();
+        Set<String> left = leave(
+                device, own.stream().filter(group -> !kept.contains(group)).toList());
         for (String group : next) {
             if (!kept.contains(group)) {
                 members(group).add(device);
@@ -160,7 +177,9 @@ final class GroupImport {
     /** Those of a group of the device that still fits, or else of one that would give a new card the same. */
     private Settings nearest(Subscriber held, Session session, Settings exact, Set<Settings> own) {
         Subscriber alone = held.with(List.of(session.withoutAddresses()), held.total());
-        Stream<Settings> alike = services.values().stream().filter(Service::isEnabled).map(Settings::of)
+        Stream<Settings> alike = services.values().stream()
+                .filter(Service::isEnabled)
+                .map(Settings::of)
                 .filter(one -> !groupsBySettings.containsKey(exact)
                         && one.database.equals(exact.database)
                         && one.session.options().withDefaults().equals(session.options())
@@ -168,15 +187,22 @@ final class GroupImport {
         return Stream.concat(own.stream(), alike)
                 .filter(one -> one.domain.equals(exact.domain)
                         && Stream.of(one.total, one.total.choose(one.total, held.total()))
-                                .anyMatch(total -> alone.with(List.of(one.session), total).isServedBy(alone)))
-                .findFirst().orElse(exact);
+                                .anyMatch(total ->
+                                        alone.with(List.of(one.session), total).isServedBy(alone)))
+                .findFirst()
+                .orElse(exact);
     }
 
     /** Whether these groups together give a document its order and its total rate too. */
     private boolean give(Subscriber held, Map<Session, Settings> chosen, List<String> paused) {
         List<Session> sessions = new ArrayList<>();
         chosen.forEach((session, settings) -> sessions.add(settings.session.at(session.address(), session.networks())));
-        return held.with(sessions, Limit.highest(Stream.concat(chosen.values().stream().map(Settings::total), paused.stream().map(group -> service(group).total())))).isServedBy(held);
+        return held.with(
+                        sessions,
+                        Limit.highest(Stream.concat(
+                                chosen.values().stream().map(Settings::total),
+                                paused.stream().map(group -> service(group).total()))))
+                .isServedBy(held);
     }
 
     /** One with the DNN and the fixed address; of several, the device's earlier one, or else one that has a group with this session. */
@@ -193,7 +219,13 @@ final class GroupImport {
                 .filter(earlier::contains)
                 .findFirst()
                 .or(() -> fitting.stream()
-                        .filter(domain -> fitting.size() == 1 || groupsBySettings.keySet().stream().anyMatch(one -> one.domain.equals(domain) && one.database.equals(database) && one.session.with(SessionOptions.NONE).equals(plain)))
+                        .filter(domain -> fitting.size() == 1
+                                || groupsBySettings.keySet().stream()
+                                        .anyMatch(one -> one.domain.equals(domain)
+                                                && one.database.equals(database)
+                                                && one.session
+                                                        .with(SessionOptions.NONE)
+                                                        .equals(plain)))
                         .findFirst())
                 .orElseGet(() -> fitting.isEmpty() ? addDomain(session) : fitting.getFirst());
     }
@@ -223,8 +255,8 @@ final class GroupImport {
                 .put("uplink", Long.toString(session.rate().uplink()))
                 .put("downlink", Long.toString(session.rate().downlink()));
         ObjectNode options = session.options().json().deepCopy();
- settings.total.putInto(options, Service.TOTAL);
- group.set(SessionOptions.CONTAINER, options);
+        settings.total.putInto(options, Service.TOTAL);
+        group.set(SessionOptions.CONTAINER, options);
         String id = group.path("device-group-id").asText();
         slice(settings.database, session)
                 .withArrayProperty("device-group")

@@ -1,8 +1,9 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
+
 /** A bit rate in each direction, in bit/s. 0 stands for one that is not set. */
 record Limit(long uplink, long downlink) {
     static final Limit NONE = new Limit(0, 0);
@@ -13,7 +14,9 @@ record Limit(long uplink, long downlink) {
     }
 
     static Limit highest(Stream<Limit> limits) {
-        return limits.reduce(NONE, (one, other) -> new Limit(Math.max(one.uplink, other.uplink), Math.max(one.downlink, other.downlink)));
+        return limits.reduce(
+                NONE,
+                (one, other) -> new Limit(Math.max(one.uplink, other.uplink), Math.max(one.downlink, other.downlink)));
     }
 
     /** Adds it as a container of the model, if it has a rate. */
@@ -37,7 +40,8 @@ record Limit(long uplink, long downlink) {
 
     /** It becomes {@code now} in each direction in which it is as it {@code was}. */
     Limit changed(Limit was, Limit now) {
-        return new Limit(uplink == was.uplink ? now.uplink : uplink, downlink == was.downlink ? now.downlink : downlink);
+        return new Limit(
+                uplink == was.uplink ? now.uplink : uplink, downlink == was.downlink ? now.downlink : downlink);
     }
 
     boolean isComplete() {

@@ -1,19 +1,20 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.function.Function;
-import org.bson.BsonDocument;
-import org.bson.BsonArray;
-import org.bson.BsonValue;
-import org.bson.BsonInt32;
-import org.bson.BsonString;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+
 /** Converts the PCC rules of a session between the model's container {@code pcc-rules} and a document. Source: {@code lib/dbi/session.c}. */
 final class PccRules {
     private static final int RULES_MAX = 8;
@@ -37,7 +38,8 @@ final class PccRules {
 
     /** Empty if the model cannot describe them all. */
     static Optional<ObjectNode> read(List<BsonValue> rules) {
-        if (rules.size() > RULES_MAX || !rules.stream().allMatch(rule -> rule.isDocument() && fits(rule.asDocument()))) {
+        if (rules.size() > RULES_MAX
+                || !rules.stream().allMatch(rule -> rule.isDocument() && fits(rule.asDocument()))) {
             return Optional.empty();
         }
         ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -54,15 +56,18 @@ final class PccRules {
                 && SessionOptions.readFlags(arp).size() == SessionOptions.FLAGS.size()
                 && RATES.stream().allMatch(rate -> Rates.read(qos, rate).isExact())
                 && flows.size() <= FLOWS_MAX
-                && flows.stream().allMatch(one -> one instanceof BsonDocument flow
-                        && Fields.isFromOneTo(DIRECTIONS.size(), flow, "direction")
-                        && Fields.text(flow, "description").matches("permit out [ -~]{1,244}"));
+                && flows.stream()
+                        .allMatch(one -> one instanceof BsonDocument flow
+                                && Fields.isFromOneTo(DIRECTIONS.size(), flow, "direction")
+                                && Fields.text(flow, "description").matches("permit out [ -~]{1,244}"));
     }
 
     private static void read(BsonDocument rule, ObjectNode json) {
         BsonDocument qos = Fields.document(rule, "qos");
         BsonDocument arp = Fields.document(qos, "arp");
-        json.put("qci", Fields.number(qos, "index")).put("arp", Fields.number(arp, "priority_level")).setAll(SessionOptions.readFlags(arp));
+        json.put("qci", Fields.number(qos, "index"))
+                .put("arp", Fields.number(arp, "priority_level"))
+                .setAll(SessionOptions.readFlags(arp));
         RATES.forEach(rate -> Rates.read(qos, rate).putInto(json, rate));
         for (BsonValue flow : Fields.array(rule, "flow")) {
             addNumbered(json, "flow", "flow-id")
@@ -81,19 +86,27 @@ final class PccRules {
     }
 
     private static BsonDocument rule(JsonNode rule) {
-        var arp = new BsonDocument("priority_level", new BsonInt32(rule.path("arp").asInt()));
-        SessionOptions.FLAGS.forEach(flag -> SessionOptions.writeFlag(arp, flag, rule.path(flag).asBoolean()));
-        BsonDocument qos = new BsonDocument("index", new BsonInt32(rule.path("qci").asInt())).append("arp", arp);
+        var arp = new BsonDocument(
+                "priority_level", new BsonInt32(rule.path("arp").asInt()));
+        SessionOptions.FLAGS.forEach(
+                flag -> SessionOptions.writeFlag(arp, flag, rule.path(flag).asBoolean()));
+        BsonDocument qos =
+                new BsonDocument("index", new BsonInt32(rule.path("qci").asInt())).append("arp", arp);
         RATES.forEach(rate -> Rates.write(qos, rate, Limit.of(rule.path(rate))));
         return new BsonDocument("flow", inOrder(rule.path("flow"), "flow-id", PccRules::flow)).append("qos", qos);
     }
 
     private static BsonDocument flow(JsonNode flow) {
-        return new BsonDocument("direction", new BsonInt32(DIRECTIONS.indexOf(flow.path("direction").asText()) + 1))
+        return new BsonDocument(
+                        "direction",
+                        new BsonInt32(DIRECTIONS.indexOf(flow.path("direction").asText()) + 1))
                 .append("description", new BsonString(flow.path("filter").asText()));
     }
 
     private static BsonArray inOrder(JsonNode list, String key, Function<JsonNode, BsonDocument> convert) {
-        return new BsonArray(list.valueStream().sorted(Comparator.comparingInt(entry -> entry.path(key).asInt())).map(convert).toList());
+        return new BsonArray(list.valueStream()
+                .sorted(Comparator.comparingInt(entry -> entry.path(key).asInt()))
+                .map(convert)
+                .toList());
     }
 }

@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.math.BigInteger;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.math.BigInteger;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 
@@ -36,8 +36,13 @@ final class Rates {
         }
         long rate = container.unsigned(direction, BigInteger.valueOf(MAX)).longValue();
         if (rate == 0 ? total == 0 : !isExact(rate)) {
-            throw new UntranslatableException(container.path().child(direction), Long.toString(rate),
-                    "Open5GS takes whole kbit/s, from 1000 bit/s" + (rate == 0 ? ". A group's mbr may be 0, for unlimited, if the group has open5gs/subscriber-mbr" : ""));
+            throw new UntranslatableException(
+                    container.path().child(direction),
+                    Long.toString(rate),
+                    "Open5GS takes whole kbit/s, from 1000 bit/s"
+                            + (rate == 0
+                                    ? ". A group's mbr may be 0, for unlimited, if the group has open5gs/subscriber-mbr"
+                                    : ""));
         }
         return rate;
     }

@@ -2,7 +2,6 @@ package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,14 @@ import java.util.function.BiConsumer;
  * @param hasPoolRange whether that domain keeps addresses free for devices with a fixed one
  * @param total the limit of all sessions of a device together
  */
-record Service(URI database, boolean is4g, boolean isEnabled, String domain, boolean hasPoolRange, Session session, Limit total) {
+record Service(
+        URI database,
+        boolean is4g,
+        boolean isEnabled,
+        String domain,
+        boolean hasPoolRange,
+        Session session,
+        Limit total) {
     static final String TOTAL = "subscriber-mbr";
 
     /** Those of the WebUI, for a traffic class without figures. */
@@ -65,7 +71,8 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                                         use.isOn("enable"),
                                         group.key("ip-domain"),
                                         domain.has(Unsupported.POOL_RANGE),
-                                        session(configuration, slice, group, domain), total(group)));
+                                        session(configuration, slice, group, domain),
+                                        total(group)));
                     } else {
                         group.notNeeded("It is disabled in its slice, and has no IP domain.");
                     }
@@ -105,7 +112,9 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                 domain.text("dnn"),
                 qci,
                 quality.number("arp", DEFAULT_ARP),
-                rate, SessionOptions.of(group.container(SessionOptions.CONTAINER)),                "",
+                rate,
+                SessionOptions.of(group.container(SessionOptions.CONTAINER)),
+                "",
                 List.of());
     }
 
@@ -130,7 +139,8 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                         isEnabled,
                         domain,
                         hasPoolRange,
-                        session.at(fixed.optionalText("address").orElse(""), networks), total);
+                        session.at(fixed.optionalText("address").orElse(""), networks),
+                        total);
             }
         }
         return this;

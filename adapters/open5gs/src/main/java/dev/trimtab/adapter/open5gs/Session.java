@@ -1,15 +1,15 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +25,8 @@ record Session(
         String dnn,
         int qci,
         int arp,
-Limit rate, SessionOptions options,
+        Limit rate,
+        SessionOptions options,
         String address,
         List<String> networks) {
     /** Source: 3GPP TS 23.003, 28.4.2. */
@@ -43,7 +44,12 @@ Limit rate, SessionOptions options,
 
     /** Reads {@link #json}. */
     static Session of(JsonNode json) {
-        return new Session(json.path("sst").asInt(), json.path("sd").asInt(), json.path("dnn").asText(), json.path("qci").asInt(), json.path("arp").asInt(),
+        return new Session(
+                json.path("sst").asInt(),
+                json.path("sd").asInt(),
+                json.path("dnn").asText(),
+                json.path("qci").asInt(),
+                json.path("arp").asInt(),
                 new Limit(json.path("up").asLong(), json.path("down").asLong()),
                 json.path("options") instanceof ObjectNode set ? new SessionOptions(set) : SessionOptions.NONE,
                 json.path("address").asText(),
@@ -51,8 +57,15 @@ Limit rate, SessionOptions options,
     }
 
     ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("sst", sst).put("sd", sd).put("dnn", dnn).put("qci", qci).put("arp", arp)
-                .put("up", rate.uplink()).put("down", rate.downlink());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("sst", sst)
+                .put("sd", sd)
+                .put("dnn", dnn)
+                .put("qci", qci)
+                .put("arp", arp)
+                .put("up", rate.uplink())
+                .put("down", rate.downlink());
         if (!options.equals(SessionOptions.NONE)) {
             json.set("options", options.json());
         }
@@ -82,8 +95,10 @@ Limit rate, SessionOptions options,
 
     /** The slices of a document with these sessions. Sessions of equal {@code dnn-order} keep their order. */
     static Collection<List<Session>> arranged(List<Session> sessions) {
-        return sessions.stream().sorted(Comparator.comparingInt(session -> session.options.order()))
-                .collect(Collectors.groupingBy(Session::slice, LinkedHashMap::new, Collectors.toList())).values();
+        return sessions.stream()
+                .sorted(Comparator.comparingInt(session -> session.options.order()))
+                .collect(Collectors.groupingBy(Session::slice, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
     /**
@@ -96,7 +111,10 @@ Limit rate, SessionOptions options,
         List<Session> kept = new ArrayList<>(held);
         boolean removesEdits = false;
         for (Session was : before) {
-            Optional<Session> now = was.in(after).or(() -> added.stream().filter(one -> one.dnn.equals(was.dnn)).findFirst());
+            Optional<Session> now = was.in(after)
+                    .or(() -> added.stream()
+                            .filter(one -> one.dnn.equals(was.dnn))
+                            .findFirst());
             now.ifPresent(added::remove);
             Session found = was.in(held).orElse(null);
             if (found != null) {
@@ -108,7 +126,8 @@ Limit rate, SessionOptions options,
         if (removesEdits && !added.isEmpty()) {
             return held;
         }
-        List<Session> all = Stream.concat(kept.stream(), added.stream()).sorted(ORDER).toList();
+        List<Session> all =
+                Stream.concat(kept.stream(), added.stream()).sorted(ORDER).toList();
         return all.isEmpty() || CardTranslation.problem(all).isPresent() ? held : all;
     }
 
@@ -121,9 +140,14 @@ Limit rate, SessionOptions options,
 
     private Session changed(Session was, Session now) {
         return new Session(
-now.sst, now.sd, dnn, qci == was.qci ? now.qci : qci,
+                now.sst,
+                now.sd,
+                dnn,
+                qci == was.qci ? now.qci : qci,
                 arp == was.arp ? now.arp : arp,
-                rate.changed(was.rate, now.rate), options.changed(was.options, now.options),                address.equals(was.address) ? now.address : address,
+                rate.changed(was.rate, now.rate),
+                options.changed(was.options, now.options),
+                address.equals(was.address) ? now.address : address,
                 networks.equals(was.networks) ? now.networks : networks);
     }
 
@@ -141,7 +165,8 @@ now.sst, now.sd, dnn, qci == was.qci ? now.qci : qci,
                         sd,
                         qci,
                         arp,
-                        rate, options,
+                        rate,
+                        options,
                         address.isEmpty() ? "" : ", at " + address,
                         networks.isEmpty() ? "" : ", with " + networks);
     }

@@ -3,13 +3,14 @@ package dev.trimtab.adapter.open5gs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.bson.BsonDocument;
 import org.bson.BsonArray;
-import org.bson.BsonValue;
-import org.bson.BsonInt32;
-import org.bson.BsonString;
 import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
 import org.bson.BsonNumber;
+import org.bson.BsonString;
+import org.bson.BsonValue;
+
 /**
  * One session of a document with all its fields, and those of its slice. Neither is ever changed.
  *
@@ -20,14 +21,16 @@ record SessionEntry(BsonDocument slice, BsonDocument session) {
     private static final BsonInt32 DEFAULT = new BsonInt32(1);
 
     /** What a new session is made from. */
-    static final SessionEntry EMPTY = new SessionEntry(new BsonDocument("default_indicator", BsonBoolean.TRUE), new BsonDocument());
+    static final SessionEntry EMPTY =
+            new SessionEntry(new BsonDocument("default_indicator", BsonBoolean.TRUE), new BsonDocument());
 
     /** In the order of a document that can be read. */
     static List<SessionEntry> of(BsonDocument document) {
         List<SessionEntry> entries = new ArrayList<>();
         for (BsonValue slice : Fields.array(document, "slice")) {
             BsonDocument bare = slice.asDocument().clone().append("session", new BsonArray());
-            Fields.array(slice.asDocument(), "session").forEach(session -> entries.add(new SessionEntry(bare, session.asDocument())));
+            Fields.array(slice.asDocument(), "session")
+                    .forEach(session -> entries.add(new SessionEntry(bare, session.asDocument())));
         }
         return entries;
     }

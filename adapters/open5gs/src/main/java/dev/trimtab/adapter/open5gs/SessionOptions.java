@@ -1,14 +1,15 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import org.bson.BsonDocument;
-import org.bson.BsonInt32;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+
 /**
  * What a group's container {@code open5gs} says of a session. An option that is not set is the operator's own.
  *
@@ -24,8 +25,13 @@ record SessionOptions(ObjectNode json) {
     static final SessionOptions NONE = new SessionOptions(JsonNodeFactory.instance.objectNode());
 
     /** Those of a new session that is alone in its document. */
-    static final SessionOptions DEFAULTS = new SessionOptions(JsonNodeFactory.instance.objectNode()
-            .put(TYPE, "ipv4").put(FLAGS.getFirst(), false).put(FLAGS.getLast(), false).put(ORDER, 1).set(RULES, NONE.json));
+    static final SessionOptions DEFAULTS = new SessionOptions(JsonNodeFactory.instance
+            .objectNode()
+            .put(TYPE, "ipv4")
+            .put(FLAGS.getFirst(), false)
+            .put(FLAGS.getLast(), false)
+            .put(ORDER, 1)
+            .set(RULES, NONE.json));
 
     /** A document numbers them from 1. */
     private static final List<String> TYPES = List.of("ipv4", "ipv6", "ipv4v6");
@@ -60,7 +66,8 @@ record SessionOptions(ObjectNode json) {
 
     static ObjectNode readFlags(BsonDocument arp) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        FLAGS.stream().filter(flag -> Fields.isFromOneTo(ENABLED, arp, field(flag)))
+        FLAGS.stream()
+                .filter(flag -> Fields.isFromOneTo(ENABLED, arp, field(flag)))
                 .forEach(flag -> json.put(flag, Fields.number(arp, field(flag)) == ENABLED));
         return json;
     }
@@ -77,8 +84,13 @@ record SessionOptions(ObjectNode json) {
         if (json.has(TYPE)) {
             session.put("type", new BsonInt32(TYPES.indexOf(json.path(TYPE).asText()) + 1));
         }
-        FLAGS.stream().filter(json::has).forEach(flag -> writeFlag(arp, flag, json.path(flag).asBoolean()));
-        if (json.has(RULES) && PccRules.read(Fields.array(session, "pcc_rule")).filter(json.path(RULES)::equals).isEmpty()) {
+        FLAGS.stream()
+                .filter(json::has)
+                .forEach(flag -> writeFlag(arp, flag, json.path(flag).asBoolean()));
+        if (json.has(RULES)
+                && PccRules.read(Fields.array(session, "pcc_rule"))
+                        .filter(json.path(RULES)::equals)
+                        .isEmpty()) {
             session.put("pcc_rule", PccRules.write(json.path(RULES)));
         }
     }
@@ -113,6 +125,9 @@ record SessionOptions(ObjectNode json) {
 
     @Override
     public String toString() {
-        return json.propertyStream().map(one -> ", " + one.getKey() + " " + one.getValue().toString().replace("\"", "")).collect(Collectors.joining());
+        return json.propertyStream()
+                .map(one ->
+                        ", " + one.getKey() + " " + one.getValue().toString().replace("\"", ""))
+                .collect(Collectors.joining());
     }
 }

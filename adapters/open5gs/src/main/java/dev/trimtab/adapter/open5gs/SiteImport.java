@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -81,7 +81,9 @@ final class SiteImport {
                                                 device.path("device-id").asText()))),
                 "it has service in the database, but not in the configuration; an import switches no card on. To take it over, make the card active first");
         checkKeys(secrets, held.amf());
-        require(held.total().isComplete() && held.total().isExact(), "a bit rate of its total ambr is missing, no int32, or no whole kbit/s");
+        require(
+                held.total().isComplete() && held.total().isExact(),
+                "a bit rate of its total ambr is missing, no int32, or no whole kbit/s");
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());
 
@@ -91,7 +93,10 @@ final class SiteImport {
                 ? devices.add("sim-" + imsi).put("sim-card", card.path("sim-id").asText())
                 : device;
         setGroups(database, device, held);
-        if (held.isSuspended() && !(status.equals("active") && (!isEnabled || groups.disables(device.path("device-id").asText())))) {
+        if (held.isSuspended()
+                && !(status.equals("active")
+                        && (!isEnabled
+                                || groups.disables(device.path("device-id").asText())))) {
             card.put(CardTranslation.STATUS, "suspended");
         }
         if (!site.has("imsi-definition")) {
@@ -121,11 +126,13 @@ final class SiteImport {
         for (Session session : sessions) {
             String of = " of " + session.dnn();
             require(session.dnn().matches("\\p{Print}{1,32}"), "a DNN needs 1 to 32 printable ASCII characters");
-            require(session.qci() >= 1 && session.qci() <= Session.QCI_MAX, "the 5QI" + of + " is no int32 from 1 to 255");
-            require(session.arp() >= 1 && session.arp() <= Session.ARP_MAX, "the ARP" + of + " is no int32 from 1 to 15");
             require(
-                    session.rate().isExact(),
-                    "a bit rate" + of + " is no whole kbit/s");
+                    session.qci() >= 1 && session.qci() <= Session.QCI_MAX,
+                    "the 5QI" + of + " is no int32 from 1 to 255");
+            require(
+                    session.arp() >= 1 && session.arp() <= Session.ARP_MAX,
+                    "the ARP" + of + " is no int32 from 1 to 15");
+            require(session.rate().isExact(), "a bit rate" + of + " is no whole kbit/s");
             if (!session.address().isEmpty()) {
                 require(ADDRESS.matcher(session.address()).matches(), "the fixed address" + of + " is no IPv4 address");
                 require(
@@ -193,10 +200,12 @@ final class SiteImport {
     /** Takes the device of a card out of its groups at a database, and frees its fixed addresses there. */
     void remove(URI database, String imsi) {
         ObjectNode card = cardsByImsi.get(imsi);
-        ObjectNode device = card == null ? null : devicesByCard.get(card.path("sim-id").asText());
+        ObjectNode device =
+                card == null ? null : devicesByCard.get(card.path("sim-id").asText());
         if (device != null) {
             forgetAddresses(device);
-            groups.leave(database, device.path("device-id").asText()).forEach(new EntryList(device, DeviceAccounting.FIXED, "ip-domain")::remove);
+            groups.leave(database, device.path("device-id").asText())
+                    .forEach(new EntryList(device, DeviceAccounting.FIXED, "ip-domain")::remove);
             noteAddresses(device);
         }
     }
@@ -209,7 +218,8 @@ final class SiteImport {
 
     private void setGroups(URI database, ObjectNode device, Subscriber held) {
         forgetAddresses(device);
-        GroupImport.Domains domains = groups.join(database, device.path("device-id").asText(), held);
+        GroupImport.Domains domains =
+                groups.join(database, device.path("device-id").asText(), held);
         var fixed = new EntryList(device, DeviceAccounting.FIXED, "ip-domain");
         domains.left().forEach(fixed::remove);
         for (Session session : held.sessions()) {

@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.function.UnaryOperator;
-import java.util.ArrayList;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,8 +7,11 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +30,10 @@ record Subscriber(
         String msisdn,
         String amf,
         boolean isSuspended,
-        List<Session> sessions, Limit total, List<String> oldAddresses,
- @Nullable Secrets secrets) {
+        List<Session> sessions,
+        Limit total,
+        List<String> oldAddresses,
+        @Nullable Secrets secrets) {
     static final ObjectKind KIND = new ObjectKind(1, "subscriber", true);
 
     /** Takes the secrets along in memory. As JSON it is only their fingerprint. */
@@ -45,13 +47,22 @@ record Subscriber(
         }
     }
 
-    static Subscriber of(Secrets secrets, String amf, boolean isSuspended, List<Session> sessions, Limit total, List<String> oldAddresses) {
+    static Subscriber of(
+            Secrets secrets,
+            String amf,
+            boolean isSuspended,
+            List<Session> sessions,
+            Limit total,
+            List<String> oldAddresses) {
         return new Subscriber(
                 secrets.keysFingerprint(),
                 secrets.msisdn().isEmpty() ? "" : secrets.msisdnFingerprint(),
                 amf,
                 isSuspended,
-                sessions.stream().sorted(Session.ORDER).toList(), total, oldAddresses, secrets);
+                sessions.stream().sorted(Session.ORDER).toList(),
+                total,
+                oldAddresses,
+                secrets);
     }
 
     static ObjectKey key(URI database, String imsi) {
@@ -65,7 +76,9 @@ record Subscriber(
                 body.path("msisdn").asText(),
                 body.path("amf").asText(),
                 body.has("suspended"),
-body.path("sessions").valueStream().map(Session::of).toList(), Limit.of(body.path("total")), body.path("old-addresses").valueStream().map(JsonNode::asText).toList(),
+                body.path("sessions").valueStream().map(Session::of).toList(),
+                Limit.of(body.path("total")),
+                body.path("old-addresses").valueStream().map(JsonNode::asText).toList(),
                 body.path("keys") instanceof KeysNode node ? node.secrets : null);
     }
 
@@ -78,18 +91,34 @@ body.path("sessions").valueStream().map(Session::of).toList(), Limit.of(body.pat
         if (isSuspended) {
             body.put("suspended", true);
         }
-sessions.forEach(session -> body.withArrayProperty("sessions").add(session.json()));
-total.putInto(body, "total");
-oldAddresses.forEach(address -> body.withArrayProperty("old-addresses").add(address));
+        sessions.forEach(session -> body.withArrayProperty("sessions").add(session.json()));
+        total.putInto(body, "total");
+        oldAddresses.forEach(address -> body.withArrayProperty("old-addresses").add(address));
         return body;
     }
 
     Subscriber with(List<Session> others, Limit otherTotal) {
-        return new Subscriber(keys, msisdn, amf, isSuspended, others.stream().sorted(Session.ORDER).toList(), otherTotal, List.of(), secrets);
+        return new Subscriber(
+                keys,
+                msisdn,
+                amf,
+                isSuspended,
+                others.stream().sorted(Session.ORDER).toList(),
+                otherTotal,
+                List.of(),
+                secrets);
     }
 
     Subscriber mapOptions(UnaryOperator<SessionOptions> map) {
-        return new Subscriber(keys, msisdn, amf, isSuspended, sessions.stream().map(one -> one.with(map.apply(one.options()))).toList(), total, oldAddresses, secrets);
+        return new Subscriber(
+                keys,
+                msisdn,
+                amf,
+                isSuspended,
+                sessions.stream().map(one -> one.with(map.apply(one.options()))).toList(),
+                total,
+                oldAddresses,
+                secrets);
     }
 
     /** This document in the terms of a configuration: without what that leaves to the operator, and with its numbers if the order fits them. */
@@ -99,8 +128,10 @@ oldAddresses.forEach(address -> body.withArrayProperty("old-addresses").add(addr
         for (Session session : inOrder(sessions)) {
             Optional<Session> asked = session.in(wanted.sessions);
             SessionOptions options = asked.map(Session::options).orElse(SessionOptions.NONE);
-            boolean hidesAddress = oldAddresses.contains(session.address()) && asked.map(Session::address).orElse("").isEmpty();
-            Session seen = session.with(wanted.total.choose(session.rate(), session.rate().atMost(total)))
+            boolean hidesAddress = oldAddresses.contains(session.address())
+                    && asked.map(Session::address).orElse("").isEmpty();
+            Session seen = session.with(
+                            wanted.total.choose(session.rate(), session.rate().atMost(total)))
                     .at(hidesAddress ? "" : session.address(), session.networks());
             SessionOptions own = session.options().within(options);
             found.add(seen.with(own.withOrderOf(session.options())));
@@ -125,7 +156,11 @@ oldAddresses.forEach(address -> body.withArrayProperty("old-addresses").add(addr
 
     /** Compares with one in the same terms. A phone number that the card does not have is the operator's own. */
     boolean agreesWith(Subscriber other) {
-        return keys.equals(other.keys) && hasMsisdnOf(other) && amf.equals(other.amf) && isSuspended == other.isSuspended && hasServiceOf(other);
+        return keys.equals(other.keys)
+                && hasMsisdnOf(other)
+                && amf.equals(other.amf)
+                && isSuspended == other.isSuspended
+                && hasServiceOf(other);
     }
 
     private boolean hasServiceOf(Subscriber other) {
@@ -159,7 +194,9 @@ oldAddresses.forEach(address -> body.withArrayProperty("old-addresses").add(addr
                 hasNewSecrets ? msisdn : held.msisdn,
                 amf.equals(before.amf) ? held.amf : amf,
                 isSuspended == before.isSuspended ? held.isSuspended : isSuspended,
-                Session.merged(before.sessions, sessions, held.sessions), held.total.changed(before.total, total), List.of(),
+                Session.merged(before.sessions, sessions, held.sessions),
+                held.total.changed(before.total, total),
+                List.of(),
                 hasNewSecrets ? secrets : null);
     }
 

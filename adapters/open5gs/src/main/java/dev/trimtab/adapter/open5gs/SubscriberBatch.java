@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.Collection;
 import com.google.common.collect.Sets;
 import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.Filters;
@@ -15,6 +14,7 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -124,7 +124,9 @@ final class SubscriberBatch implements Batch {
     /** Whether what others have done to a document has to stay. */
     private boolean keepsDrift(String imsi) {
         ObjectKey key = Subscriber.key(address, imsi);
-return accepted(imsi).isPresent() ? !shared.context().correctsDrift(key) : shared.context().undoesImport(key);
+        return accepted(imsi).isPresent()
+                ? !shared.context().correctsDrift(key)
+                : shared.context().undoesImport(key);
     }
 
     private void noteDrift(String imsi) {
@@ -231,7 +233,8 @@ return accepted(imsi).isPresent() ? !shared.context().correctsDrift(key) : share
         List<String> missing = new ArrayList<>();
         Map<String, Long> elsewhere = client.numbersElsewhere(
                 address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
-        Collection<SubscriberDocument> documents = client.documents(database, imsis).values();
+        Collection<SubscriberDocument> documents =
+                client.documents(database, imsis).values();
         Baselines baselines = Baselines.of(database, documents);
         for (SubscriberDocument found : documents) {
             Subscriber wanted = wanted(found.imsi());
@@ -312,7 +315,11 @@ return accepted(imsi).isPresent() ? !shared.context().correctsDrift(key) : share
         for (String imsi : imsis) {
             Secrets secrets = secrets(imsi);
             inserts.add(DocumentWrites.insert(
-                    imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi))), baselines.insert(secrets.card(imsi), wanted(imsi))));
+                    imsi,
+                    wanted(imsi),
+                    secrets,
+                    Objects.requireNonNull(numbers.get(secrets.card(imsi))),
+                    baselines.insert(secrets.card(imsi), wanted(imsi))));
         }
         save(baselines);
         write(database, inserts);

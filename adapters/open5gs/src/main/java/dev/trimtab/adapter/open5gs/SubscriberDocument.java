@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Stream;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonNumber;
 import org.bson.BsonValue;
@@ -77,15 +77,27 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
             throw new UnreadableException("it has no field security");
         }
         if (document().containsKey("pdn") && !document().containsKey("slice")) {
-            throw new UnreadableException("it has the field pdn of Open5GS before 2.2.0, which misc/db/python/SchemaUpdater.py of Open5GS converts");
+            throw new UnreadableException(
+                    "it has the field pdn of Open5GS before 2.2.0, which misc/db/python/SchemaUpdater.py of Open5GS converts");
         }
-        return Subscriber.of(secrets(), hex("amf"), !isActive(), sessions(), Rates.read(document(), "ambr"),
-                sessionEntries(document()).map(SubscriberDocument::oldAddress).filter(address -> !address.isEmpty()).toList());
+        return Subscriber.of(
+                secrets(),
+                hex("amf"),
+                !isActive(),
+                sessions(),
+                Rates.read(document(), "ambr"),
+                sessionEntries(document())
+                        .map(SubscriberDocument::oldAddress)
+                        .filter(address -> !address.isEmpty())
+                        .toList());
     }
 
     static Stream<BsonDocument> sessionEntries(BsonDocument document) {
-        return Fields.array(document, "slice").stream().filter(BsonValue::isDocument)
-                .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream()).filter(BsonValue::isDocument).map(BsonValue::asDocument);
+        return Fields.array(document, "slice").stream()
+                .filter(BsonValue::isDocument)
+                .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream())
+                .filter(BsonValue::isDocument)
+                .map(BsonValue::asDocument);
     }
 
     /** The fixed IPv4 address of a session; empty for none. */
@@ -166,7 +178,10 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
                 Fields.text(session, "name"),
                 Fields.number(qos, "index"),
                 Fields.number(Fields.document(qos, "arp"), "priority_level"),
-                Rates.read(session, "ambr"), SessionOptions.read(session, position), address(session),                Fields.texts(session, "ipv4_framed_routes"));
+                Rates.read(session, "ambr"),
+                SessionOptions.read(session, position),
+                address(session),
+                Fields.texts(session, "ipv4_framed_routes"));
     }
 
     private static List<BsonDocument> entries(BsonDocument holder, String name) throws UnreadableException {

@@ -101,7 +101,8 @@ final class Unsupported {
             mbr.notSent("Open5GS limits each device, but not a whole slice.");
         }
         slice.list("priority-traffic-rule", "priority-traffic-rule-id")
-                .forEach(rule -> rule.notSent("The adapter makes no PCC rules of it. Set open5gs/pcc-rules in a group."));
+                .forEach(rule ->
+                        rule.notSent("The adapter makes no PCC rules of it. Set open5gs/pcc-rules in a group."));
         for (ConfigNode filter : slice.list("filter", "application")) {
             ConfigNode application = configuration
                     .unaccounted()

@@ -93,20 +93,30 @@ final class Enterprise {
 
     /** The entry of a group in its slice. */
     ObjectNode use(String group) {
-        return (ObjectNode) at("").path("slice").valueStream()
+        return (ObjectNode) at("").path("slice")
+                .valueStream()
                 .flatMap(slice -> slice.path("device-group").valueStream())
                 .filter(use -> use.path("device-group").asText().equals(group))
-                .findFirst().orElseThrow();
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Moves a group to the slice with this SST, which is added if need be. */
     void move(String group, int sst) {
         ObjectNode use = use(group);
-        at("").path("slice").forEach(slice -> ((ObjectNode) slice).withArrayProperty("device-group").removeIf(use::equals));
+        at("").path("slice")
+                .forEach(slice ->
+                        ((ObjectNode) slice).withArrayProperty("device-group").removeIf(use::equals));
         if (!at("").path("slice").findValuesAsText("sst").contains(Integer.toString(sst))) {
-            add("", "slice", "{'slice-id': 'new-%d', 'sst': '%1$d', 'sd': 'ffffff', 'default-behavior': 'ALLOW-ALL'}".formatted(sst));
+            add(
+                    "",
+                    "slice",
+                    "{'slice-id': 'new-%d', 'sst': '%1$d', 'sd': 'ffffff', 'default-behavior': 'ALLOW-ALL'}"
+                            .formatted(sst));
         }
-        at("/slice/" + at("").path("slice").findValuesAsText("sst").indexOf(Integer.toString(sst))).withArrayProperty("device-group").add(use);
+        at("/slice/" + at("").path("slice").findValuesAsText("sst").indexOf(Integer.toString(sst)))
+                .withArrayProperty("device-group")
+                .add(use);
     }
 
     /** As release 0.5.0 imported it: no group has options, and each has the lower of its rate and the total. */

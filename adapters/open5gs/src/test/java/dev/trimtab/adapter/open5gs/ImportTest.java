@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ImportTest extends DatabaseFixture {
     @BeforeEach
     void keepOnlyTheEndpoint() {
-acme.clear();
+        acme.clear();
     }
 
     private void plant(int count) {
@@ -56,7 +56,10 @@ acme.clear();
         List<String> before = documents();
         Configuration empty = acme.configuration();
 
-        assertThat(importAll()).containsExactly("stays in the database only: a second MSISDN; subscribers such as 001010000000005: 1", "stays in the database only: that a slice is no default slice; subscribers such as 001010000000003: 1");
+        assertThat(importAll())
+                .containsExactly(
+                        "stays in the database only: a second MSISDN; subscribers such as 001010000000005: 1",
+                        "stays in the database only: that a slice is no default slice; subscribers such as 001010000000003: 1");
 
         assertThat(acme.at("").path("sim-card")).hasSize(8);
         assertThat(acme.at("")
@@ -64,7 +67,10 @@ acme.clear();
                         .valueStream()
                         .map(group -> group.path("device").size()))
                 .containsExactly(6, 1, 1, 1, 1);
-        assertThat(acme.at("/device-group/1/trimtab-open5gs:open5gs/subscriber-mbr").path("downlink").asText()).isEqualTo("10000000");
+        assertThat(acme.at("/device-group/1/trimtab-open5gs:open5gs/subscriber-mbr")
+                        .path("downlink")
+                        .asText())
+                .isEqualTo("10000000");
         assertThat(acme.at("/sim-card/7").path(CardTranslation.STATUS).asText()).isEqualTo("suspended");
         assertThat(drift()).isEmpty();
         correct();

@@ -1,34 +1,35 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.Locale;
-import java.util.Random;
-import java.util.stream.IntStream;
-import org.bson.BsonDocument;
-import org.bson.BsonArray;
-import org.bson.BsonInt32;
-import org.bson.BsonString;
-import org.bson.BsonBoolean;
-import org.bson.BsonObjectId;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.ChangeInfo;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.Updates;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimtab.testing.Scale;
 import dev.trimtab.fixtures.open5gs.Operator;
-import static org.assertj.core.api.Assertions.assertThat;
+import dev.trimtab.testing.Scale;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.bson.BsonArray;
+import org.bson.BsonBoolean;
+import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.BsonObjectId;
+import org.bson.BsonString;
 import org.bson.types.ObjectId;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Draws a database, imports it, makes changes and undoes them. After each undo, every document is as it was before that change. */
@@ -49,7 +50,9 @@ class UndoPropertyTest extends DatabaseFixture {
         random.setSeed(seed * 0x9E3779B97F4A7C15L);
         reportsDrift = seed % 3 == 0;
         boolean isOld = seed % 2 == 0;
-        subscribers.insertMany(IntStream.range(0, CARDS).mapToObj(number -> subscriber(number, isOld)).toList());
+        subscribers.insertMany(IntStream.range(0, CARDS)
+                .mapToObj(number -> subscriber(number, isOld))
+                .toList());
         List<String> planted = documents();
         acme.clear();
         discover();
@@ -64,7 +67,9 @@ class UndoPropertyTest extends DatabaseFixture {
 
         // Whatever others have made of a document, an import takes it and writes nothing.
         change();
-        subscribers.updateOne(Filters.eq("imsi", Operator.imsi(0)), Updates.set("slice", subscriber(0, false).get("slice")));
+        subscribers.updateOne(
+                Filters.eq("imsi", Operator.imsi(0)),
+                Updates.set("slice", subscriber(0, false).get("slice")));
         subscribers.updateOne(Filters.eq("imsi", Operator.imsi(1)), Updates.set("ambr", rates()));
         subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(2)));
         List<String> edited = documents();
@@ -74,7 +79,8 @@ class UndoPropertyTest extends DatabaseFixture {
     }
 
     private void discover() throws BackendException {
-        acme.replace(adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
+        acme.replace(
+                adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
     }
 
     private void changeAndUndo(int count) throws BackendException {
@@ -90,7 +96,10 @@ class UndoPropertyTest extends DatabaseFixture {
     }
 
     private void send(boolean isUndo) throws BackendException {
-        adapter.apply(ACME, acme.configuration(), new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), reportsDrift, false));
+        adapter.apply(
+                ACME,
+                acme.configuration(),
+                new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), reportsDrift, false));
         assertThat(drift()).isEmpty();
     }
 
@@ -101,7 +110,9 @@ class UndoPropertyTest extends DatabaseFixture {
             List.of("_id", "imeisv").forEach(document::remove);
             BsonDocument security = document.getDocument("security");
             security.remove("sqn");
-            security.replaceAll((_, key) -> key instanceof BsonString text ? new BsonString(text.getValue().replace(" ", "").toLowerCase(Locale.ROOT)) : key);
+            security.replaceAll((_, key) -> key instanceof BsonString text
+                    ? new BsonString(text.getValue().replace(" ", "").toLowerCase(Locale.ROOT))
+                    : key);
             all.put(document.getString("imsi").getValue(), document);
         }
         return all;
@@ -129,7 +140,8 @@ class UndoPropertyTest extends DatabaseFixture {
         switch (random.nextInt(17)) {
             case 0, 1 -> acme.move(id, random.nextInt(1, 5));
             case 2, 3 -> acme.use(id).put("enable", !acme.use(id).path("enable").asBoolean(true));
-            case 4 -> group.withObjectProperty("mbr").put(one("uplink", "downlink"), one("5000", "50000000", "9000000000"));
+            case 4 ->
+                group.withObjectProperty("mbr").put(one("uplink", "downlink"), one("5000", "50000000", "9000000000"));
             case 5 -> any(acme.json().path("onf-traffic-class:traffic-class")).put("qci", random.nextInt(1, 256));
             case 6 -> any(acme.at("").path("ip-domain")).put("dnn", one("web", "ims", "plant"));
             case 7 -> any(acme.at("").path("slice")).put("sd", one("ffffff", "7"));
@@ -138,12 +150,20 @@ class UndoPropertyTest extends DatabaseFixture {
             case 10 -> card.remove(CardTranslation.MSISDN);
             case 11 -> card.withObjectProperty(CardTranslation.KEYS).put("k", Operator.k(random.nextInt(99)));
             case 12 -> device.remove(DeviceAccounting.FIXED);
-            case 13 -> toggle(group.withArrayProperty("device"), device.deepCopy().retain("device-id"));
+            case 13 ->
+                toggle(group.withArrayProperty("device"), device.deepCopy().retain("device-id"));
             case 14 -> group.remove(SessionOptions.CONTAINER);
-            default -> group.withObjectProperty(SessionOptions.CONTAINER).setAll(Enterprise.parse(one(
-                    "{'session-type': 'ipv6', 'pre-emption-capability': true}", "{'dnn-order': 1}", "{'dnn-order': 9}",
-                    "{'subscriber-mbr': {'downlink': '7000000'}}", "{'pcc-rules': {}}",
-                    "{'pcc-rules': {'rule': [{'precedence': 20, 'qci': 83, 'arp': 2, 'gbr': {'uplink': '8000'}}, {'precedence': 3, 'qci': 1, 'arp': 1}]}}")));
+            default ->
+                group.withObjectProperty(SessionOptions.CONTAINER)
+                        .setAll(
+                                Enterprise.parse(
+                                        one(
+                                                "{'session-type': 'ipv6', 'pre-emption-capability': true}",
+                                                "{'dnn-order': 1}",
+                                                "{'dnn-order': 9}",
+                                                "{'subscriber-mbr': {'downlink': '7000000'}}",
+                                                "{'pcc-rules': {}}",
+                                                "{'pcc-rules': {'rule': [{'precedence': 20, 'qci': 83, 'arp': 2, 'gbr': {'uplink': '8000'}}, {'precedence': 3, 'qci': 1, 'arp': 1}]}}")));
         }
     }
 
@@ -159,22 +179,39 @@ class UndoPropertyTest extends DatabaseFixture {
         var slices = new BsonArray();
         List<Integer> types = some(2, List.of(1, 2, 3));
         for (int sst : types) {
-            var sessions = new BsonArray(some(3, List.of("internet", "ims", "admin", "iot")).stream().map(dnn -> session(dnn, isOld)).toList());
-            slices.add(BsonDocument.parse(one("{sst: %d}", "{sst: %d, sd: 'AB'}").formatted(sst))
-                    .append("default_indicator", BsonBoolean.valueOf(random.nextBoolean())).append("session", sessions));
+            var sessions = new BsonArray(some(3, List.of("internet", "ims", "admin", "iot")).stream()
+                    .map(dnn -> session(dnn, isOld))
+                    .toList());
+            slices.add(
+                    BsonDocument.parse(one("{sst: %d}", "{sst: %d, sd: 'AB'}").formatted(sst))
+                            .append("default_indicator", BsonBoolean.valueOf(random.nextBoolean()))
+                            .append("session", sessions));
             if (types.size() == 1) {
-                sessions.getLast().asDocument().putAll(BsonDocument.parse(one("{ue: {ipv6: '2001:db8::%d'}}", "{ue: {addr: '10.45.0.%d'}}",
-                        "{ue: {ipv4: '10.45.0.%d'}, ipv4_framed_routes: ['10.%1$d.9.0/24', '10.%1$d.1.0/24']}").formatted(number + 2)));
+                sessions.getLast()
+                        .asDocument()
+                        .putAll(BsonDocument.parse(one(
+                                        "{ue: {ipv6: '2001:db8::%d'}}",
+                                        "{ue: {addr: '10.45.0.%d'}}",
+                                        "{ue: {ipv4: '10.45.0.%d'}, ipv4_framed_routes: ['10.%1$d.9.0/24', '10.%1$d.1.0/24']}")
+                                .formatted(number + 2)));
             }
         }
-        return Operator.subscriber(number).append("slice", slices)
-                .append("ambr", isOld ? BsonDocument.parse("{uplink: {value: 1000, unit: 2}, downlink: {value: 2, unit: 3}}") : rates())
+        return Operator.subscriber(number)
+                .append("slice", slices)
+                .append(
+                        "ambr",
+                        isOld
+                                ? BsonDocument.parse("{uplink: {value: 1000, unit: 2}, downlink: {value: 2, unit: 3}}")
+                                : rates())
                 .append("access_restriction_data", new BsonInt32(one(0, 32)))
-                .append("msisdn", Fields.texts(List.of("100" + number, "49151" + number).subList(0, random.nextInt(3))));
+                .append(
+                        "msisdn",
+                        Fields.texts(List.of("100" + number, "49151" + number).subList(0, random.nextInt(3))));
     }
 
     private BsonDocument session(String dnn, boolean isOld) {
-        BsonDocument session = one(Operator.voice(), Operator.session(dnn)).append("name", new BsonString(dnn))
+        BsonDocument session = one(Operator.voice(), Operator.session(dnn))
+                .append("name", new BsonString(dnn))
                 .append("_id", new BsonObjectId(new ObjectId("%024x".formatted(random.nextLong()))));
         switch (random.nextInt(10)) {
             case 0 -> session.put("type", new BsonInt32(one(1, 2)));

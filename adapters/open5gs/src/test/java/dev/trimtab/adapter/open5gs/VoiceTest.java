@@ -1,22 +1,24 @@
 package dev.trimtab.adapter.open5gs;
 
-import org.bson.BsonDocument;
-import java.util.List;
-import java.util.Set;
-import java.util.Optional;
-import dev.trimtab.adapter.kit.objects.Translations;
-import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.Configuration;
-import dev.trimtab.adapter.kit.ChangeInfo;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
-import org.junit.jupiter.api.Test;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.objects.Translations;
+import dev.trimtab.fixtures.open5gs.Apn;
+import dev.trimtab.fixtures.open5gs.Operator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bson.BsonDocument;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.trimtab.fixtures.open5gs.Operator;
-import dev.trimtab.fixtures.open5gs.Apn;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Subscribers with voice and a second APN. Where a test has {@code isOld}, release 0.5.0 has imported them. */
 class VoiceTest extends DatabaseFixture {
     private static final String OPTIONS = "trimtab-open5gs:open5gs";
@@ -33,7 +35,8 @@ class VoiceTest extends DatabaseFixture {
 
     private void take(boolean isOld) throws BackendException {
         List<String> before = documents();
-        acme.replace(adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
+        acme.replace(
+                adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
         if (isOld) {
             acme.asOfRelease05();
         }
@@ -43,7 +46,8 @@ class VoiceTest extends DatabaseFixture {
     }
 
     private void report() throws BackendException {
-        adapter.apply(ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false));
+        adapter.apply(
+                ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false));
     }
 
     private List<Apn> apns(int number) {
@@ -55,12 +59,16 @@ class VoiceTest extends DatabaseFixture {
     void newCardGetsWhatTheOthersHaveAfterAnImport(boolean isOld) throws Exception {
         take(isOld);
         assertThat(importAll()).isEmpty();
-        acme.addCard(3).add("/device-group/1", "device", "{'device-id': 'd3'}").add("/device-group/2", "device", "{'device-id': 'd3'}");
+        acme.addCard(3)
+                .add("/device-group/1", "device", "{'device-id': 'd3'}")
+                .add("/device-group/2", "device", "{'device-id': 'd3'}");
         apply();
 
         assertThat(acme.at("").path("device-group")).hasSize(3);
         assertThat(apns(3)).isEqualTo(apns(1)).extracting(Apn::name).containsExactly("internet", "ims", "admin");
-        assertThat(Translations.unaccounted(new Open5gsTranslation(), acme.configuration().json())).isEmpty();
+        assertThat(Translations.unaccounted(
+                        new Open5gsTranslation(), acme.configuration().json()))
+                .isEmpty();
         assertThat(attach(3)).isEqualTo(attach(1));
     }
 
@@ -105,8 +113,13 @@ class VoiceTest extends DatabaseFixture {
     void editsOfOthersSurviveAMoveAndAPauseAndAreImported(boolean isOld) throws Exception {
         take(isOld);
         report();
-        edit(1, Updates.combine(Updates.set("slice.0.session.1.type", 1), Updates.set("slice.0.session.1.qos.index", 69),
-                Updates.set("slice.0.session.1.pcc_rule", List.of()), Updates.set("ambr.downlink.value", 3)));
+        edit(
+                1,
+                Updates.combine(
+                        Updates.set("slice.0.session.1.type", 1),
+                        Updates.set("slice.0.session.1.qos.index", 69),
+                        Updates.set("slice.0.session.1.pcc_rule", List.of()),
+                        Updates.set("ambr.downlink.value", 3)));
         List<String> edited = documents();
         acme.move("ims-devices", 2);
         report();
@@ -128,7 +141,11 @@ class VoiceTest extends DatabaseFixture {
 
     @Test
     void rateThatRelease05TookFromTheTotalComesBack() throws Exception {
-        subscribers.updateMany(Filters.empty(), Updates.combine(Updates.popLast("slice.0.session"), Updates.set("ambr.downlink", BsonDocument.parse("{value: 100, unit: 2}"))));
+        subscribers.updateMany(
+                Filters.empty(),
+                Updates.combine(
+                        Updates.popLast("slice.0.session"),
+                        Updates.set("ambr.downlink", BsonDocument.parse("{value: 100, unit: 2}"))));
         take(true);
         Configuration earlier = acme.configuration();
         List<String> before = documents();
@@ -148,7 +165,11 @@ class VoiceTest extends DatabaseFixture {
     void otherDefaultApnIsDrift() throws Exception {
         take(false);
         report();
-        edit(1, Updates.set("slice.0.session", List.of(Operator.voice(), Operator.session("internet"), Operator.session("admin"))));
+        edit(
+                1,
+                Updates.set(
+                        "slice.0.session",
+                        List.of(Operator.voice(), Operator.session("internet"), Operator.session("admin"))));
         acme.set("/device-group/0/mbr", "{'downlink': '5000'}");
         report();
         assertThat(apns(1).getFirst().name()).isEqualTo("ims");
@@ -164,10 +185,13 @@ class VoiceTest extends DatabaseFixture {
         take(false);
         Configuration before = acme.configuration();
         acme.set("/device-group/0/" + OPTIONS, "{'dnn-order': 9, 'subscriber-mbr': {'downlink': '3000000'}}")
-                .set("/device-group/1/" + OPTIONS, "{'session-type': 'ipv4', 'pre-emption-vulnerability': true, 'pcc-rules': {}}");
+                .set(
+                        "/device-group/1/" + OPTIONS,
+                        "{'session-type': 'ipv4', 'pre-emption-vulnerability': true, 'pcc-rules': {}}");
         acme.at("/device-group/2").remove(OPTIONS);
         assertThat(adapter.forecast(ACME, before, acme.configuration(), false).warnings())
-                .anyMatch(line -> line.contains("no longer sets")).anyMatch(line -> line.contains("subscriber-mbr"));
+                .anyMatch(line -> line.contains("no longer sets"))
+                .anyMatch(line -> line.contains("subscriber-mbr"));
         apply();
 
         assertThat(apns(1).getFirst()).isEqualTo(new Apn("ims", 5, 3_000_000, 3_000_000, false, false, true));
@@ -192,12 +216,18 @@ class VoiceTest extends DatabaseFixture {
 
     @Test
     void importTakesWhatTheCoreTakes() throws Exception {
-        edit(1, Updates.combine(Updates.set("msisdn", List.of("1001")), Updates.set("slice.0.session.0.qos.index", 82),
-                Updates.unset("slice.0.session.2.ambr"), Updates.set("subscriber_status", 1)));
+        edit(
+                1,
+                Updates.combine(
+                        Updates.set("msisdn", List.of("1001")),
+                        Updates.set("slice.0.session.0.qos.index", 82),
+                        Updates.unset("slice.0.session.2.ambr"),
+                        Updates.set("subscriber_status", 1)));
         edit(2, Updates.unset("slice.0.session.1.pcc_rule.0.qos.arp"));
         List<String> before = documents();
 
-        assertThat(String.join("\n", importAll())).contains("subscriber_status, which Open5GS ignores", "PCC rules of ims");
+        assertThat(String.join("\n", importAll()))
+                .contains("subscriber_status, which Open5GS ignores", "PCC rules of ims");
 
         assertThat(acme.at("").path("sim-card")).hasSize(2);
         assertThat(documents()).isEqualTo(before);

@@ -82,7 +82,9 @@ final class NotSent {
                     "SD-Core has no fixed addresses, and no networks behind devices.");
         }
         for (ConfigNode group : site.list("device-group", "device-group-id")) {
-            group.notSent("trimtab-open5gs:open5gs", "Only Open5GS takes a group's session type, pre-emption, PCC rules, order of DNNs and total rate.");
+            group.notSent(
+                    "trimtab-open5gs:open5gs",
+                    "Only Open5GS takes a group's session type, pre-emption, PCC rules, order of DNNs and total rate.");
         }
         for (ConfigNode domain : site.list("ip-domain", "ip-domain-id")) {
             domain.notSent("trimtab-addresses:pool-range", "SD-Core assigns addresses from the whole subnet.");

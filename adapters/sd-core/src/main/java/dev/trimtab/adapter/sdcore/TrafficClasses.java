@@ -54,7 +54,7 @@ final class TrafficClasses {
     /** Source: 3GPP TS 23.501, table 5.7.4-1. */
     static boolean isGuaranteed(JsonNode trafficClass) {
         int qci = trafficClass.path("qci").asInt();
-return qci <= 4 || (qci >= 65 && qci <= 67) || (qci >= 71 && qci <= 76) || (qci >= 82 && qci <= 90);
+        return qci <= 4 || (qci >= 65 && qci <= 67) || (qci >= 71 && qci <= 76) || (qci >= 82 && qci <= 90);
     }
 
     /** What reaches a device of a class, for people and for comparison. */

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.Translations;
-import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Violation;
@@ -64,7 +63,8 @@ class SdCoreTranslationTest {
         at(SITE + "/device-group/0").putObject("trimtab-open5gs:open5gs").put("session-type", "ipv6");
 
         assertThat(Translations.remarks(new SdCoreTranslation(), enterprise))
-                .anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT && remark.reason().startsWith("Only Open5GS"));
+                .anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT
+                        && remark.reason().startsWith("Only Open5GS"));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
@@ -52,9 +52,12 @@ public record ImportRemarks(ImportPlan plan, VisibleTarget target) {
         if (plan.taken().basis() == null || !target.isWhole()) {
             return "";
         }
-        return all.stream().limit(REASONS_MAX)
-                .map(one -> SecretKeys.masked(target.model().root(), one.path()) + ": " + SecretKeys.masked(target.model().root(), one.message()))
-                .collect(Collectors.joining(" | ", " (", all.size() > REASONS_MAX ? " | the preview of the import has the others)" : ")"));
+        return all.stream()
+                .limit(REASONS_MAX)
+                .map(one -> SecretKeys.masked(target.model().root(), one.path()) + ": "
+                        + SecretKeys.masked(target.model().root(), one.message()))
+                .collect(Collectors.joining(
+                        " | ", " (", all.size() > REASONS_MAX ? " | the preview of the import has the others)" : ")"));
     }
 
     public String emptyPaths() {

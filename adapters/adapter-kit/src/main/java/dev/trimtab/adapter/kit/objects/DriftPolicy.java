@@ -4,8 +4,6 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
