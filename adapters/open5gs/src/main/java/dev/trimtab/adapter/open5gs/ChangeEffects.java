@@ -14,12 +14,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What people should know before they commit changes of one target's subscribers. Asks no database. */
 record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes) {
     static final String SESSION_LASTS =
-            "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
+            "Open5GS neither changes nor ends a running 5G session: it lasts until the device attaches again.";
+
+    private static final String CAPPED =
+            "A group's mbr is above open5gs/subscriber-mbr, which limits all sessions of a device together.";
 
     List<DestructiveEffect> destructive() {
         List<DestructiveEffect> effects = new ArrayList<>();
@@ -28,12 +33,11 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
             if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
                     && Open5gsClient.isSubscriber(before)
                     && !relocated.contains(before.key())) {
-                effects.add(
-                        effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
+                effects.add(effect(before, "deletes the subscriber %s"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
                     && Subscriber.of(after.body()).sessions().size()
                             < Subscriber.of(before.body()).sessions().size()) {
-                effects.add(effect(before, "deletes a session of the subscriber %s, with its PCC rules"));
+                effects.add(effect(before, "deletes a session of the subscriber %s"));
             }
         }
         return effects;
@@ -51,7 +55,44 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                 database.toString(), DestructiveEffect.Kind.DELETE, object.origin(), text.formatted(imsi));
     }
 
-    List<String> warnings() {
+    /** Where a subscriber will not get what its groups seem to say. */
+    private static Stream<String> surprises(ObjectChange change) {
+        if (!(change instanceof ObjectChange.Updated(WantedObject was, WantedObject now))) {
+            return Stream.of();
+        }
+        Subscriber before = Subscriber.of(was.body());
+        Subscriber after = Subscriber.of(now.body());
+        List<String> found = new ArrayList<>();
+        if (after.isCapped()
+                && !(after.total().equals(before.total()) && after.highestRate().equals(before.highestRate()))) {
+            found.add(CAPPED);
+        }
+        boolean dropsOption = after.sessions().stream()
+                .anyMatch(session -> session
+                        .in(before.sessions())
+                        .map(List::of)
+                        .orElseGet(() -> before.sessions().stream()
+                                .filter(one -> one.in(after.sessions()).isEmpty())
+                                .toList())
+                        .stream()
+                        .anyMatch(
+                                one -> !one.options().within(session.options()).equals(one.options())));
+        if (dropsOption || !after.total().choose(before.total(), Limit.NONE).equals(before.total())) {
+            found.add(
+                    "Where a group no longer sets an option under open5gs, each subscriber has its original value. To remove PCC rules, keep pcc-rules and empty it.");
+        }
+        return found.stream();
+    }
+
+    /** @param timing says when a change reaches the attached devices of a database */
+    List<String> warnings(Function<URI, String> timing) {
+        return Stream.concat(
+                        ofDelivery(timing).stream(),
+                        changes.stream().flatMap(ChangeEffects::surprises).distinct())
+                .toList();
+    }
+
+    private List<String> ofDelivery(Function<URI, String> timing) {
         if (!relocated().isEmpty()) {
             return List.of(
                     "The new endpoint must have the subscribers already. If it is another database, the old one keeps its documents, unmanaged.");
@@ -61,16 +102,25 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
                         && Open5gsClient.isSubscriber(before))) {
             return List.of("Adopted subscribers stay in the database, and keep their service.");
         }
-        return changes.stream().anyMatch(ChangeEffects::concernsSession) ? List.of(SESSION_LASTS) : List.of();
+        return changes.stream()
+                .flatMap(ChangeEffects::withSession)
+                .filter(Open5gsClient::isSubscriber)
+                .map(WantedObject::system)
+                .distinct()
+                .map(timing)
+                .distinct()
+                .toList();
     }
 
-    private static boolean concernsSession(ObjectChange change) {
+    private static Stream<WantedObject> withSession(ObjectChange change) {
         return switch (change) {
             case ObjectChange.Updated(WantedObject before, WantedObject _) ->
                 Open5gsClient.isSubscriber(before)
-                        && !Subscriber.of(before.body()).isSuspended();
-            case ObjectChange.Deleted(WantedObject before, Ownership _) -> Open5gsClient.isSubscriber(before);
-            case ObjectChange.Added _, ObjectChange.Released _ -> false;
+                                && !Subscriber.of(before.body()).isSuspended()
+                        ? Stream.of(before)
+                        : Stream.empty();
+            case ObjectChange.Deleted(WantedObject before, Ownership _) -> Stream.of(before);
+            case ObjectChange.Added _, ObjectChange.Released _ -> Stream.empty();
         };
     }
 

@@ -14,6 +14,7 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
@@ -37,6 +39,10 @@ final class SubscriberBatch implements Batch {
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Remark> remarks = new ArrayList<>();
     private final Map<Path, String> refused = new HashMap<>();
+
+    /** The cards that the present portion suspends. */
+    private final List<SubscriberDocument> suspended = new ArrayList<>();
+
     private boolean hasConnection;
 
     /** @param isRelease whether it only gives an adopted document its earlier settings back */
@@ -68,7 +74,7 @@ final class SubscriberBatch implements Batch {
     /** A change of the address that is rolled back leaves the documents to the old address. */
     @Override
     public void delete(ObjectKey key) {
-        if (accepted(key.name()).isPresent()
+        if (shared.context().accepted(key).isPresent()
                 || shared.owners().atAlias(address, key.name()).isEmpty()) {
             deletes.add(key.name());
         }
@@ -117,7 +123,10 @@ final class SubscriberBatch implements Batch {
 
     /** Whether what others have done to a document has to stay. */
     private boolean keepsDrift(String imsi) {
-        return accepted(imsi).isPresent() && !shared.context().correctsDrift(Subscriber.key(address, imsi));
+        ObjectKey key = Subscriber.key(address, imsi);
+        return accepted(imsi).isPresent()
+                ? !shared.context().correctsDrift(key)
+                : shared.context().undoesImport(key);
     }
 
     private void noteDrift(String imsi) {
@@ -128,8 +137,12 @@ final class SubscriberBatch implements Batch {
                 "what the database has"));
     }
 
+    /** Also under another address of this database: a new first host adopts nothing anew. */
     private Optional<Subscriber> accepted(String imsi) {
-        return shared.context().accepted(Subscriber.key(address, imsi)).map(Subscriber::of);
+        return Stream.concat(Stream.of(address), shared.owners().aliases(address))
+                .flatMap(one -> shared.context().accepted(Subscriber.key(one, imsi)).stream())
+                .findFirst()
+                .map(Subscriber::of);
     }
 
     private Subscriber wanted(String imsi) {
@@ -184,7 +197,13 @@ final class SubscriberBatch implements Batch {
         }
         shared.context().fence().check();
         shared.numbers().keep(database, own);
+        Baselines baselines = Baselines.of(database, own);
+        own.forEach(found -> baselines.delete(found, accepted(found.imsi()).orElse(null)));
+        save(baselines);
+        Detachments detachments = client.detachments(address);
+        var _ = detachments.prepare(own); // a deleted card has no node for a remark
         remove(database, own.stream().map(found -> found.document().get("_id")).toList());
+        detachments.send(imsis);
     }
 
     private void remove(Database database, List<BsonValue> ids) throws BackendException {
@@ -208,16 +227,20 @@ final class SubscriberBatch implements Batch {
     }
 
     private void put(Database database, List<String> imsis) throws BackendException {
+        suspended.clear();
         List<WriteModel<BsonDocument>> updates = new ArrayList<>();
         List<BsonValue> leftovers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         Map<String, Long> elsewhere = client.numbersElsewhere(
                 address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
-        for (SubscriberDocument found : client.documents(database, imsis).values()) {
+        Collection<SubscriberDocument> documents =
+                client.documents(database, imsis).values();
+        Baselines baselines = Baselines.of(database, documents);
+        for (SubscriberDocument found : documents) {
             Subscriber wanted = wanted(found.imsi());
             if (found.exists()) {
                 try {
-                    update(found, wanted).ifPresent(updates::add);
+                    update(found, wanted, baselines).ifPresent(updates::add);
                     DocumentWrites.raise(found, elsewhere).ifPresent(updates::add);
                     if (!wanted.isSuspended()) {
                         leftovers.addAll(found.leftovers());
@@ -231,17 +254,24 @@ final class SubscriberBatch implements Batch {
                 missing.add(found.imsi());
             }
         }
+        save(baselines);
         remove(database, leftovers);
+        Detachments detachments = client.detachments(address);
+        Optional<String> lasts = detachments.prepare(suspended);
         write(database, updates);
+        detachments.send(
+                imsis.stream().filter(imsi -> wanted(imsi).isSuspended()).toList());
+        lasts.ifPresent(reason -> suspended.forEach(found -> remarks.add(new Remark(
+                putOf(found.imsi()).card, Remark.Status.DIFFERS, reason, "the session that it has, if any", true))));
         if (!missing.isEmpty()) {
             insert(database, missing);
         }
     }
 
-    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted)
+    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted, Baselines baselines)
             throws BackendException {
         Optional<Subscriber> accepted = accepted(found.imsi());
-        boolean isRepair = accepted.filter(before -> before.isHeldBy(wanted) && wanted.isHeldBy(before))
+        boolean isRepair = accepted.filter(before -> before.agreesWith(wanted) && wanted.agreesWith(before))
                 .isPresent();
         Subscriber held;
         try {
@@ -255,26 +285,22 @@ final class SubscriberBatch implements Batch {
         if (accepted.isEmpty()) {
             Adoption.requireSameCard(found, wanted); // it may have appeared since the kit looked
         }
-        Subscriber next = keepsDrift(found.imsi()) ? wanted.onto(held, accepted.orElseThrow()) : wanted;
+        Baselines.Next planned = baselines.update(found, held, accepted.orElse(null), wanted, keepsDrift(found.imsi()));
+        Subscriber next = planned.subscriber();
         if (isRepair && next.secrets() == null && !(next.keys().equals(held.keys()) && next.hasMsisdnOf(held))) {
             throw awaitingKeys();
         }
         if (wanted.isSuspended()
                 && next.isSuspended()
                 && !(held.isSuspended() && accepted.orElse(held).isSuspended())) {
-            remarks.add(new Remark(
-                    putOf(found.imsi()).card,
-                    Remark.Status.DIFFERS,
-                    ChangeEffects.SESSION_LASTS,
-                    "the session that it has, if any",
-                    true));
-        } else if (!wanted.isHeldBy(next)) {
+            suspended.add(found);
+        } else if (!wanted.agreesWith(next)) {
             noteDrift(found.imsi());
         }
         return DocumentWrites.update(
                 found,
                 held,
-                next,
+                planned,
                 accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
     }
 
@@ -284,15 +310,26 @@ final class SubscriberBatch implements Batch {
             first.put(secrets(imsi).card(imsi), secrets(imsi).firstSqn());
         }
         Map<String, Long> numbers = shared.numbers().next(database, first);
+        var baselines = new Baselines(database, first.keySet());
         List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
         for (String imsi : imsis) {
             Secrets secrets = secrets(imsi);
             inserts.add(DocumentWrites.insert(
-                    imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi)))));
+                    imsi,
+                    wanted(imsi),
+                    secrets,
+                    Objects.requireNonNull(numbers.get(secrets.card(imsi))),
+                    baselines.insert(secrets.card(imsi), wanted(imsi))));
         }
+        save(baselines);
         write(database, inserts);
         shared.numbers().raise(numbers);
         shared.owners().identify(database); // the first insert makes the collection
+    }
+
+    private void save(Baselines baselines) throws BackendException {
+        shared.context().fence().check();
+        baselines.save();
     }
 
     private Secrets secrets(String imsi) throws BackendUnavailableException {

@@ -63,6 +63,13 @@ final class TargetClient implements SystemClient {
         return database;
     }
 
+    Detachments detachments(URI address) throws BackendException {
+        return new Detachments(
+                connections.database(address),
+                connections.cores(address),
+                shared.context().fence());
+    }
+
     boolean isOfOthers(URI database, String imsi) {
         return shared.owners().isOfOthers(target, database, imsi);
     }
@@ -70,6 +77,11 @@ final class TargetClient implements SystemClient {
     /** Whether any target has this subscriber. */
     boolean isClaimed(URI database, String imsi) {
         return shared.owners().has(target, database, imsi) || isOfOthers(database, imsi);
+    }
+
+    /** Whether a database has had this subscriber of ours. */
+    boolean wasDelivered(ObjectKey key) {
+        return shared.context().accepted(key).isPresent();
     }
 
     /** Reads documents, and notes their sequence numbers. */
@@ -238,39 +250,11 @@ final class TargetClient implements SystemClient {
                     .forEach(object -> lines.put(
                             object.key(), Adoption.line(object, Objects.requireNonNull(found.get(object.key())))));
         }
-        nameLostTotals(endpoint, puts, lines);
         // One database cannot tell a site that moves from one that is deleted. The effects of the change do.
         if (deletes.stream().noneMatch(key -> key.kind().equals(Core.CONNECTION))) {
             deletes.forEach(key -> add.accept(key, "delete"));
         }
         return Optional.of(lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
-    }
-
-    private void nameLostTotals(URI endpoint, List<WantedObject> puts, Map<ObjectKey, String> lines)
-            throws BackendException {
-        for (List<WantedObject> portion : Database.portions(
-                puts.stream().filter(Open5gsClient::isSubscriber).toList())) {
-            Map<String, SubscriberDocument> documents = connections
-                    .database(endpoint)
-                    .read(portion.stream().map(object -> object.key().name()).toList());
-            for (WantedObject object : portion) {
-                SubscriberDocument found =
-                        Objects.requireNonNull(documents.get(object.key().name()));
-                try {
-                    List<String> lost = found.exists()
-                            ? DocumentWrites.lostTotals(found, found.read(), Subscriber.of(object.body()))
-                            : List.of();
-                    if (!lost.isEmpty()) {
-                        lines.merge(
-                                object.key(),
-                                "; an undo will not restore its own total rate: " + String.join(", ", lost),
-                                String::concat);
-                    }
-                } catch (SubscriberDocument.UnreadableException _) {
-                    // The change refuses it, and writes nothing.
-                }
-            }
-        }
     }
 
     @Override
@@ -280,7 +264,20 @@ final class TargetClient implements SystemClient {
 
     @Override
     public List<String> warnings(List<ObjectChange> changes) {
-        return new ChangeEffects(target, shared.owners(), changes).warnings();
+        List<String> warnings = new ArrayList<>(new ChangeEffects(target, shared.owners(), changes)
+                .warnings(database -> Detachments.timing(database, connections.cores(database))));
+        changes.stream()
+                .map(change -> switch (change) {
+                    case ObjectChange.Added(WantedObject after) ->
+                        after.body().path(Core.UNUSED_OPTIONS).asText();
+                    case ObjectChange.Updated(WantedObject _, WantedObject after) ->
+                        after.body().path(Core.UNUSED_OPTIONS).asText();
+                    case ObjectChange.Deleted _, ObjectChange.Released _ -> "";
+                })
+                .filter(sentence -> !sentence.isEmpty())
+                .distinct()
+                .forEach(warnings::add);
+        return warnings;
     }
 
     @Override
@@ -309,6 +306,7 @@ final class TargetClient implements SystemClient {
     @Override
     public Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
         var _ = connect(system);
+        detachments(system).finish();
         return Optional.empty();
     }
 

@@ -14,9 +14,6 @@ final class TrafficClasses {
     private static final int PDB_MILLIS = 300;
     private static final int PELR = 6;
 
-    /** The 5QIs from 1 to this one have a guaranteed bit rate. Source: 3GPP TS 23.501, table 5.7.4-1. */
-    private static final int LAST_GUARANTEED = 4;
-
     /** Begins the name of the class in the rules that have none of their own. No identifier has an underscore. */
     private static final String DEFAULT = "default_";
 
@@ -54,8 +51,10 @@ final class TrafficClasses {
         return trafficClass.path("name").asText().startsWith(DEFAULT);
     }
 
+    /** Source: 3GPP TS 23.501, table 5.7.4-1. */
     static boolean isGuaranteed(JsonNode trafficClass) {
-        return trafficClass.path("qci").asInt() <= LAST_GUARANTEED;
+        int qci = trafficClass.path("qci").asInt();
+        return qci <= 4 || (qci >= 65 && qci <= 67) || (qci >= 71 && qci <= 76) || (qci >= 82 && qci <= 90);
     }
 
     /** What reaches a device of a class, for people and for comparison. */
