@@ -56,7 +56,7 @@ final class ChangeTracker {
 
     private Map<String, String> wanted(String cluster, Optional<ClusterPlan> plan) {
         Map<String, String> wanted = new HashMap<>();
-        ledger.uninstalls(cluster).forEach(entry -> wanted.put(entry.id(), REMOVAL + entry.place()));
+        ledger.leaving(cluster).forEach(entry -> wanted.put(entry.id(), REMOVAL + entry.place()));
         plan.map(ClusterPlan::fingerprints).ifPresent(wanted::putAll);
         return wanted;
     }
@@ -117,6 +117,9 @@ final class ChangeTracker {
         }
         if (place.equals(Destination.HELM) && !forgotten.contains(cluster)) {
             change.arrived(cluster, id);
+        } else if (ledger.entry(cluster, place, id).filter(entry -> entry.fate() == ClusterLedger.Fate.RELEASE).isPresent()) {
+            change.handedOn(cluster, id, ReleaseSpec.title(id) + " is not uninstalled, as it may be somebody else's; what "
+                    + place + " has deployed stays");
         } else {
             change.handedOn(
                     cluster,

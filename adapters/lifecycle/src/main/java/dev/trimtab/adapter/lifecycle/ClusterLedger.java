@@ -20,7 +20,7 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
         WANTED,
         /** Somebody has removed it from the configuration. */
         UNINSTALL,
-        /** It is no longer to be adopted: it loses the labels, and stays. */
+        /** It stays, and is no longer managed: it loses the labels, or is paused at Fleet or Flux. */
         RELEASE
     }
 
@@ -31,6 +31,7 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
      * @param keeps whether it stays when it leaves the configuration
      * @param heldUntil the end of its deployment's holds
      * @param isImported whether it was adopted because the configuration's list {@code adopt} has it
+     * @param hadFirstRevision whether Fleet or Flux has reported Helm's revision 1, and so has taken over no release
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Entry(
@@ -41,13 +42,26 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
             Fate fate,
             boolean keeps,
             long heldUntil,
-            boolean isImported) {
+            boolean isImported, boolean hadFirstRevision) {
+        /** Whether Fleet or Flux runs Helm. The provenance is then only that of the HelmOp or file. */
+        boolean isDelegated() {
+            return !place.equals(Destination.HELM);
+        }
+
+        boolean isDeletedOnRemoval(boolean isUndo) {
+            return (isDelegated() && !hadFirstRevision ? Provenance.ADOPTED : provenance).isDeletedOnRemoval(isUndo);
+        }
+
+        Entry withFirstRevision() {
+            return new Entry(place, id, deployment, provenance, fate, keeps, heldUntil, isImported, true);
+        }
+
         boolean is(String otherPlace, String otherId) {
             return id.equals(otherId) && place.equals(otherPlace);
         }
 
         Entry with(Fate other) {
-            return new Entry(place, id, deployment, provenance, other, keeps, heldUntil, isImported);
+            return new Entry(place, id, deployment, provenance, other, keeps, heldUntil, isImported, hadFirstRevision);
         }
 
         Entry under(RemovalPolicy policy) {
@@ -59,7 +73,7 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
                     fate,
                     policy.keeps(),
                     policy.heldUntil().getEpochSecond(),
-                    isImported);
+                isImported, hadFirstRevision);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -92,11 +93,12 @@ final class ConfigRepo {
      * Why the repository does not have these releases of a cluster yet; empty if it has.
      *
      * @param due the releases that it must not have. Where their removal has waited, it is committed now
+     * @param suspends whether a commit has to suspend a release
      */
-    synchronized Optional<BackendException> unpushed(String cluster, List<ReleaseSpec> releases, Set<String> due) {
+    synchronized Optional<BackendException> unpushed(String cluster, List<ReleaseSpec> releases, Set<String> due, boolean suspends) {
         boolean isQueued = waiting.stream().anyMatch(commit -> commit.clusters().containsKey(cluster));
         if (releases.equals(pushed.get(cluster))) {
-            if (due.isEmpty()
+            if ((due.isEmpty() && !suspends)
                     || (!isQueued
                             && Collections.disjoint(due, others(cluster))
                             && releases.stream().noneMatch(release -> due.contains(release.id())))) {
@@ -232,7 +234,8 @@ final class ConfigRepo {
         Set<String> rest = new TreeSet<>(files);
         for (ReleaseSpec release : releases) {
             rest.remove(release.id());
-            if (isAllowed(release)) {
+            // A release that has left the configuration while its first commit waited must not take another one over.
+            if (isAllowed(release) && (ledger.owns(release.id()) || files.contains(release.id()))) {
                 batch.put(
                         git.file(path(cluster, release.id()), Planner.path("cluster", cluster), objects.file(release)),
                         false);
@@ -241,6 +244,13 @@ final class ConfigRepo {
         for (String id : ledger.due()) {
             if (rest.remove(id)) {
                 batch.delete(git.key(path(cluster, id)));
+            }
+        }
+        for (String id : Sets.intersection(ledger.toRelease(), rest)) {
+            String path = path(cluster, id);
+            String text = git.texts(List.of(path)).get(path);
+            if (text != null) {
+                batch.put(git.file(path, Planner.path("cluster", cluster), FluxObjects.suspended(text)), false);
             }
         }
         boolean hasFiles = !rest.isEmpty()

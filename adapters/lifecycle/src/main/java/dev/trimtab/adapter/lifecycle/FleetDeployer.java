@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -58,6 +59,7 @@ final class FleetDeployer implements Deployer {
         private final OwnedObjects helmOps;
         private final OwnedObjects gitRepos;
         private final OwnedObjects secrets;
+        private final Set<String> firstRevisions = new HashSet<>();
 
         Pass(KubeClient client) throws BackendException {
             this.client = client;
@@ -79,16 +81,41 @@ final class FleetDeployer implements Deployer {
             Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
             oldFailures.values().removeIf(old -> old.until().isBefore(Instant.now()));
             for (ReleaseSpec release : releases) {
+                if (ledger.owns(release.id())) { // otherwise the configuration has changed meanwhile
                 statuses.put(release, converge(release, deployments));
+            }
+}
+            ledger.sawFirstRevision(firstRevisions);
+            for (String id : ledger.toRelease()) {
+                if (releases.stream().noneMatch(release -> release.is(id))) {
+                    pause(id, deployments);
+                    ledger.removed(Set.of(id));
+                }
             }
             remove(ledger, releases);
             return observation(cluster, statuses);
         }
 
+        /** Deleting the HelmOp would uninstall the release. Fleet still needs the Secret, which Kubernetes deletes with the HelmOp. */
+        private void pause(String id, List<ObjectNode> deployments) throws BackendException {
+            String name = owner.name(id);
+            OwnedObjects kind = helmOps.find(name).isPresent() ? helmOps : gitRepos;
+            kind.amend(name, object -> object.withObjectProperty("spec").put("paused", true));
+            ObjectNode source = kind.find(name).orElse(null);
+            if (source == null || FleetStatus.isNeverAccepted(source, deployments)) {
+                deleteRest(id);
+                return;
+            }
+            ObjectNode reference = source.deepCopy().retain("apiVersion", "kind").put("name", name).put("uid", source.at("/metadata/uid").asText());
+            for (String secret : secretNames(id)) {
+                secrets.amend(secret, object -> object.withArray("/metadata/ownerReferences").add(reference));
+            }
+        }
+
         private void remove(ReleaseLedger.At ledger, List<ReleaseSpec> releases) throws BackendException {
             Set<String> due = new HashSet<>(ledger.due());
             releases.forEach(release -> due.remove(release.id()));
-            deleteRest(due.stream().map(owner::name).toList());
+            for (String id : due) { deleteRest(id); }
             ledger.removed(due);
             Set<String> rest = new TreeSet<>(Sets.union(helmOps.rest(), gitRepos.rest()));
             if (!rest.isEmpty()) {
@@ -99,10 +126,15 @@ final class FleetDeployer implements Deployer {
                     .toList();
         }
 
-        private void deleteRest(List<String> names) throws BackendException {
-            for (OwnedObjects kind : List.of(helmOps, gitRepos, secrets)) {
-                kind.delete(names);
-            }
+        private void deleteRest(String id) throws BackendException {
+            helmOps.delete(List.of(owner.name(id)));
+            gitRepos.delete(List.of(owner.name(id)));
+            secrets.delete(secretNames(id));
+        }
+
+        /** Up to 0.5.0, the Secret had the HelmOp's name. */
+        private List<String> secretNames(String id) {
+            return List.of(objects.secretName(id), owner.name(id));
         }
 
         private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments)
@@ -117,10 +149,12 @@ final class FleetDeployer implements Deployer {
                 String secretVersion = secret == null
                         ? ""
                         : secret.object().at("/metadata/resourceVersion").asText();
+JsonNode present = helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
                 OwnedObjects.Held held = release.chart().isGit()
                         ? gitRepos.put(objects.gitRepo(release))
-                        : helmOps.put(objects.helmOp(release, values, secretVersion));
-                deleteRest(List.of(owner.name(release.id()))); // what the release needed before
+                        : helmOps.put(objects.helmOp(release, values, secretVersion, present));
+                if (FleetStatus.isFirstRevision(held.object(), deployments)) { firstRevisions.add(release.id()); }
+deleteRest(release.id()); // what the release needed before
                 if ((secret != null && secret.isDrifted()) || held.isDrifted()) {
                     return new ReleaseStatus(
                             Health.DRIFTED,
@@ -151,7 +185,7 @@ final class FleetDeployer implements Deployer {
 
         private ReleaseStatus status(ReleaseSpec release, OwnedObjects.Held held, List<ObjectNode> deployments) {
             if (held.isNew()) {
-                Set<String> words = FleetStatus.failures(release, held.object(), deployments);
+                Set<String> words = FleetStatus.failures(held.object(), deployments);
                 oldFailures.compute(
                         release.id(),
                         (_, _) -> words.isEmpty()

@@ -3,6 +3,8 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.List;
 import java.util.Optional;
 
 /** Fleet's objects for releases and groups. Each HelmOp and GitRepo has one cluster as its target: Trimtab runs the waves itself. */
@@ -21,6 +23,8 @@ final class FleetObjects {
     /** A digest of the spec. Fleet copies this label to the BundleDeployments that it makes of that spec. */
     static final String SPEC = "trimtab.dev/spec";
 
+    private static final Values NO_VALUES = Values.of(List.of(TextNode.valueOf("global: {}")));
+
     private final Owner owner;
     private final String workspace;
     private final boolean correctsDrift;
@@ -31,8 +35,29 @@ final class FleetObjects {
         this.correctsDrift = correctsDrift;
     }
 
-    /** @param secretVersion changes with its Secret; empty without one */
-    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
+    /**
+     * Without any values, Fleet's upgrade keeps the previous ones. So a HelmOp that has had values gets an empty {@code global}. Others do
+     * not, as a chart's schema may forbid it.
+     *
+     * @param secretVersion changes with its Secret; empty without one
+     * @param present the manager's HelmOp, or an empty object
+     */
+    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion, JsonNode present) {
+        ObjectNode object = helmOp(release, values, secretVersion);
+        boolean isSameSpec = present.at("/spec/labels").path(SPEC).equals(object.at("/spec/labels").path(SPEC));
+        return hasValues(present) && !hasValues(object) && !isSameSpec ? helmOp(release, NO_VALUES, secretVersion) : object;
+    }
+
+    private static boolean hasValues(JsonNode helmOp) {
+        return helmOp.at("/spec/helm").has("values") || helmOp.at("/spec/helm").has("valuesFrom");
+    }
+
+    /** Not the HelmOp's name: Fleet copies the Secret to where it keeps the plain values under that name. */
+    String secretName(String id) {
+        return owner.name(id) + "-values";
+    }
+
+    private ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
         ChartRef chart = release.chart();
@@ -49,13 +74,13 @@ final class FleetObjects {
         if (!chart.credentials().isEmpty()) {
             spec.put("helmSecretName", chart.credentials());
         } else if (chart.isPlainHttp()) {
-            spec.put("helmSecretName", owner.name(release.id()));
+            spec.put("helmSecretName", secretName(release.id()));
         }
         if (!values.withoutSecrets().isEmpty()) {
             helm.set("values", values.withoutSecrets());
         }
         if (!values.secrets().isEmpty()) {
-            String secret = owner.name(release.id());
+            String secret = secretName(release.id());
             spec.putArray("downstreamResources")
                     .addObject()
                     .put("kind", "Secret")
@@ -74,7 +99,7 @@ final class FleetObjects {
 
     /** Has the secret values, which Fleet copies to the cluster, and the choice of plain HTTP. Empty if the release needs neither. */
     Optional<ObjectNode> secret(ReleaseSpec release, Values values) {
-        ObjectNode secret = KubeKind.SECRET.object(workspace, owner.name(release.id()), owner.labels());
+        ObjectNode secret = KubeKind.SECRET.object(workspace, secretName(release.id()), owner.labels());
         ObjectNode data = secret.putObject("data");
         if (!values.secrets().isEmpty()) {
             data.put(VALUES_KEY, Values.base64(values.secrets().toString()));

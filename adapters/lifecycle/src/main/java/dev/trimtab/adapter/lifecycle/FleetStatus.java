@@ -25,7 +25,7 @@ final class FleetStatus {
      * @param deployments the cluster's BundleDeployments
      */
     static ReleaseStatus of(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
-        List<ObjectNode> own = own(release, source, deployments);
+        List<ObjectNode> own = own(source, deployments);
         JsonNode spec = source.at(release.chart().isGit() ? "/metadata/labels" : "/spec/labels")
                 .path(FleetObjects.SPEC);
         boolean isCurrent = own.stream()
@@ -41,15 +41,26 @@ final class FleetStatus {
     }
 
     /** The words of all failures that Fleet shows for a release at present. */
-    static Set<String> failures(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
+    static Set<String> failures(JsonNode source, List<ObjectNode> deployments) {
         return Stream.concat(
                         refusal(source).stream(),
-                        own(release, source, deployments).stream().flatMap(deployment -> error(deployment).stream()))
+                        own(source, deployments).stream().flatMap(deployment -> error(deployment).stream()))
                 .collect(Collectors.toSet());
     }
 
-    private static List<ObjectNode> own(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments) {
-        return labelled(deployments, release.chart().isGit() ? "repo-name" : "bundle-name", source);
+    /** Whether the agent reports Helm's revision 1. A release that it has taken over has a later one. */
+    static boolean isFirstRevision(JsonNode source, List<ObjectNode> deployments) {
+        List<ObjectNode> own = own(source, deployments);
+        return !own.isEmpty() && own.stream().allMatch(one -> one.at("/status/release").asText().endsWith(":1"));
+    }
+
+    /** Whether Fleet refuses the spec, and has sent no earlier one to the cluster. */
+    static boolean isNeverAccepted(JsonNode source, List<ObjectNode> deployments) {
+        return refusal(source).isPresent() && own(source, deployments).isEmpty();
+    }
+
+    private static List<ObjectNode> own(JsonNode source, List<ObjectNode> deployments) {
+        return labelled(deployments, !source.path("spec").has("helm") ? "repo-name" : "bundle-name", source);
     }
 
     private static ReleaseStatus waiting(JsonNode source, ReleaseSpec release) {

@@ -41,17 +41,16 @@ final class FluxDeployer implements Deployer {
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
         ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
         Set<String> due = ledger.due();
-        Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases, due);
-        Set<String> gone = unpushed.isEmpty() ? due : Set.of();
-        leftBehind = ledger.leftBehind(repo.others(owner.cluster())).stream()
-                .map(id -> "file of the release " + ReleaseSpec.title(id))
-                .toList();
+Set<String> suspended = Sets.difference(ledger.toRelease(), ids(releases));
+        Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases, due, !suspended.isEmpty());
+        Set<String> gone = unpushed.isEmpty() ? Sets.union(due, suspended) : Set.of();
+        listLeftBehind(ledger);
         Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
         BackendException problem = unpushed.orElse(null);
         if (destination.hasApiServer()) {
             try {
                 read(
-                        session.client(destination.apiServer(), destination.credentials()),
+                        session.client(destination.apiServer(), destination.credentials()), ledger,
                         releases,
                         statuses,
                         unpushed.isEmpty() ? Sets.union(gone, ids(releases)) : Set.of());
@@ -60,6 +59,7 @@ final class FluxDeployer implements Deployer {
             }
         }
         ledger.removed(gone);
+listLeftBehind(ledger);
         for (ReleaseSpec release : releases) {
             try {
                 release.chart().requireAllowed(shared.access());
@@ -81,13 +81,19 @@ final class FluxDeployer implements Deployer {
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, statuses);
     }
 
+    private void listLeftBehind(ReleaseLedger.At ledger) {
+        leftBehind = ledger.leftBehind(repo.others(owner.cluster())).stream()
+                .map(id -> "file of the release " + ReleaseSpec.title(id))
+                .toList();
+    }
+
     private static Set<String> ids(List<ReleaseSpec> releases) {
         return releases.stream().map(ReleaseSpec::id).collect(Collectors.toSet());
     }
 
     /** @param settled the releases whose files are as they should be, so that a Secret which they do not need can go */
     private void read(
-            KubeClient client,
+            KubeClient client, ReleaseLedger.At ledger,
             List<ReleaseSpec> releases,
             Map<ReleaseSpec, ReleaseStatus> statuses,
             Set<String> settled)
@@ -113,6 +119,7 @@ final class FluxDeployer implements Deployer {
                     release,
                     release.values().secrets().isEmpty() ? status : withSecret(release, secrets, helmRelease, status));
         }
+        ledger.sawFirstRevision(Sets.filter(ids(releases), id -> FluxStatus.hasFirstRevision(held.getOrDefault(owner.name(id), MissingNode.getInstance()))));
         attempts.keySet().retainAll(ids(releases));
         secrets.delete(settled.stream().map(owner::name).toList());
     }

@@ -3,6 +3,8 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.document.edit.YamlText;
+import dev.trimtab.document.KubernetesYaml;
+import java.util.stream.Collectors;
 import java.util.List;
 
 /** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */
@@ -32,8 +34,24 @@ final class FluxObjects {
 
     /** Has the same text for the same release, and no secret value. */
     String file(ReleaseSpec release) {
-        return "# Written by Trimtab. Change it there.\n" + YamlText.of(source(release)) + "---\n"
-                + YamlText.of(helmRelease(release));
+        return file(List.of(source(release), helmRelease(release)));
+    }
+
+    private static String file(List<ObjectNode> objects) {
+        return objects.stream().map(YamlText::of).collect(Collectors.joining("---\n", "# Written by Trimtab. Change it there.\n", ""));
+    }
+
+    /** Flux neither upgrades a suspended release, nor uninstalls it when the file is deleted. */
+    static String suspended(String file) {
+        try {
+            List<ObjectNode> objects = KubernetesYaml.manifests(file);
+            objects.stream()
+                    .filter(object -> object.path("kind").asText().equals(HELM_RELEASE.kind()) && object.path("spec").isObject())
+                    .forEach(object -> object.withObjectProperty("spec").put("suspend", true));
+            return file(objects);
+        } catch (IllegalArgumentException _) {
+            return file; // somebody has broken it, and Flux cannot apply it either
+        }
     }
 
     ObjectNode source(ReleaseSpec release) {

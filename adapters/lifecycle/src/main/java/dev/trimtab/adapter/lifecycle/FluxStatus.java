@@ -81,6 +81,11 @@ final class FluxStatus {
         return new ReleaseStatus(isFalse(ready) ? Health.FAILED : Health.PROGRESSING, running, words(ready));
     }
 
+    /** Whether Flux has made Helm's revision 1. Its history has none of the revisions from before a takeover. */
+    static boolean hasFirstRevision(JsonNode helmRelease) {
+        return helmRelease.at("/status/history").valueStream().anyMatch(revision -> revision.path("version").asInt() == 1);
+    }
+
     private static boolean isFalse(JsonNode condition) {
         return condition.path("status").asText().equals("False");
     }

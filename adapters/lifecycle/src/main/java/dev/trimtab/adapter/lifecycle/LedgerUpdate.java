@@ -24,20 +24,20 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, ChangeInfo chan
 
     /** Empty for a release that stays on the cluster, and is no longer the adapter's. */
     private Optional<Entry> next(Entry entry) {
-        if (entry.fate() == Fate.RELEASE) {
+        if (entry.fate() == Fate.RELEASE && !entry.isDelegated()) {
             return Optional.of(entry);
         }
         Optional<ClusterPlan.Deployment> wanted = Optional.ofNullable(plan)
                 .filter(present -> present.destination().place().equals(entry.place()))
                 .flatMap(present -> present.deploymentOf(entry.id()));
         if (wanted.isPresent()) {
-            boolean isGivenBack = entry.isImported() && !wanted.get().adopts(entry.id());
+            boolean isGivenBack = entry.isImported() && !entry.isDelegated() && !wanted.get().adopts(entry.id());
             return Optional.of(entry.under(wanted.get().policy()).with(isGivenBack ? Fate.RELEASE : Fate.WANTED));
         }
         Entry leaving = planner.policy(entry.deployment()).map(entry::under).orElse(entry);
         boolean isUndone = entry.fate() == Fate.WANTED
-                && (change.undoesImport() || !entry.provenance().isDeletedOnRemoval(change.isUndo()));
-        if (isUndone && (entry.isImported() || change.undoesImport())) {
+                && (change.undoesImport() || !entry.isDeletedOnRemoval(change.isUndo()));
+        if (entry.fate() == Fate.RELEASE || (isUndone && (entry.isDelegated() || entry.isImported() || change.undoesImport()))) {
             return Optional.of(leaving.with(Fate.RELEASE));
         }
         return isUndone || entry.keeps() || leaving.keeps()
@@ -59,7 +59,7 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, ChangeInfo chan
                                         Fate.WANTED,
                                         false,
                                         0,
-                                        false)))
+                                        false, false)))
                         .toList();
         return ClusterLedger.empty(generation).with(releases);
     }

@@ -6,6 +6,8 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,25 @@ final class OwnedObjects {
     /** The names of those that have been neither put nor deleted in this pass. */
     Set<String> rest() {
         return Set.copyOf(unclaimed.keySet());
+    }
+
+    /** One of {@link #rest}. */
+    Optional<ObjectNode> find(String name) {
+        return Optional.ofNullable(unclaimed.get(name));
+    }
+
+    /** Edits one of {@link #rest}, if it exists. It loses its digest, so that the next {@link #put} takes the edit back. */
+    void amend(String name, Consumer<ObjectNode> edit) throws BackendException {
+        ObjectNode held = unclaimed.get(name);
+        if (held != null) {
+            ObjectNode next = kind.object(held.at("/metadata/namespace").asText(), name, Map.of());
+            next.setAll(held.deepCopy().retain(CONTENT));
+            next.withObject("/metadata/labels").setAll(held.withObject("/metadata/labels"));
+            next.withObject("/metadata/labels").remove(Owner.DIGEST);
+            edit.accept(next);
+            fence.check();
+            unclaimed.put(name, client.apply(kind, next));
+        }
     }
 
     Held put(ObjectNode wanted) throws BackendException {

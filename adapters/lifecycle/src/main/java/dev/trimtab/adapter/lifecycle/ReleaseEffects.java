@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.DestructiveEffect.Kind;
 import dev.trimtab.plugin.lifecycle.Holds;
+import java.util.HashSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,7 @@ final class ReleaseEffects {
     private final Map<String, JsonNode> clustersAfter;
     private final boolean isUndo;
     private final List<Effect> found = new ArrayList<>();
+    private final Set<List<String>> paused = new HashSet<>();
 
     private record Effect(String cluster, String id, Kind kind, String text) {}
 
@@ -52,6 +54,11 @@ final class ReleaseEffects {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether an undo leaves a release to Fleet or Flux, paused. */
+    boolean pauses(String cluster, String id) {
+        return paused.contains(List.of(cluster, id));
+    }
+
     private void findAll() {
         boolean isSameCatalog = before.fits(after);
         clustersBefore.forEach((name, entry) -> {
@@ -75,6 +82,8 @@ final class ReleaseEffects {
                 }
                 if (stays && next.isPresent()) {
                     replace(cluster, release, next.get());
+                } else if (isDelegated(was) && !isDeleted(cluster, was, release)) {
+                    paused.add(List.of(cluster, release.id()));
                 } else if (!deployment.policy().keeps() && !policy.keeps() && isDeleted(cluster, was, release)) {
                     uninstall(
                             cluster,
@@ -88,9 +97,13 @@ final class ReleaseEffects {
     /** One that is not in the ledger is about to be installed. */
     private boolean isDeleted(String cluster, ClusterPlan was, ReleaseSpec release) {
         return shared.ledger()
-                .provenance(cluster, was.destination().place(), release.id())
-                .map(provenance -> provenance.isDeletedOnRemoval(isUndo))
-                .orElse(true);
+                .entry(cluster, was.destination().place(), release.id())
+                .map(entry -> entry.isDeletedOnRemoval(isUndo))
+                .orElse(!isUndo || !isDelegated(was));
+    }
+
+    private static boolean isDelegated(ClusterPlan plan) {
+        return !plan.destination().place().equals(Destination.HELM);
     }
 
     private void replace(String cluster, ReleaseSpec was, ReleaseSpec now) {

@@ -111,12 +111,11 @@ final class ReleaseLedger {
                 .collect(Collectors.toSet());
     }
 
-    /** How a release came to be the adapter's, also if it has just left the ledger. */
-    Optional<Provenance> provenance(String cluster, String place, String id) {
+    /** A release's entry, also if it has just left the ledger. */
+    Optional<Entry> entry(String cluster, String place, String id) {
         return of(cluster)
                 .find(place, id)
-                .or(() -> Optional.ofNullable(left.getIfPresent(List.of(cluster, place, id))))
-                .map(Entry::provenance);
+                .or(() -> Optional.ofNullable(left.getIfPresent(List.of(cluster, place, id))));
     }
 
     /** The releases that wait for their uninstall or have just had it, each with its cluster. */
@@ -134,10 +133,10 @@ final class ReleaseLedger {
                 .toList();
     }
 
-    /** The releases of a cluster that have yet to be uninstalled. */
-    List<Entry> uninstalls(String cluster) {
+    /** The releases of a cluster that have yet to be uninstalled or paused. */
+    List<Entry> leaving(String cluster) {
         return of(cluster).releases().stream()
-                .filter(entry -> entry.fate() == Fate.UNINSTALL)
+                .filter(entry -> entry.fate() == Fate.UNINSTALL || (entry.fate() == Fate.RELEASE && entry.isDelegated()))
                 .toList();
     }
 
@@ -208,7 +207,7 @@ final class ReleaseLedger {
         }
 
         /**
-         * Enters the releases that are not in the ledger yet. One that exists and has left the configuration meanwhile is not adopted.
+         * Enters the releases that are not in the ledger yet. One that may exist and has left the configuration meanwhile is not adopted.
          *
          * @param exists tells by its id whether a release is at the cluster already
          */
@@ -232,13 +231,27 @@ final class ReleaseLedger {
                             Fate.UNINSTALL,
                             false,
                             0,
-                            isImported);
-                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || !isAdopted)) {
+                         isImported, false);
+                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || !(isAdopted || entry.isDelegated()))) {
                         releases.add(wanted.map(by -> entry.under(by.policy()).with(Fate.WANTED))
                                 .orElse(entry));
                     }
                 }
                 write(Map.of(cluster, ledger.with(releases)));
+            }
+        }
+
+        /** Fleet or Flux has installed these releases where there were none, so an undo may uninstall them. */
+        void sawFirstRevision(Set<String> ids) throws BackendUnavailableException {
+            Predicate<Entry> isNews = entry -> !entry.hadFirstRevision() && entry.fate() == Fate.WANTED && entry.place().equals(place) && ids.contains(entry.id());
+            if (of(cluster).releases().stream().noneMatch(isNews)) {
+                return;
+            }
+            synchronized (ReleaseLedger.this) {
+                List<Entry> releases = of(cluster).releases().stream()
+                        .map(entry -> isNews.test(entry) ? entry.withFirstRevision() : entry)
+                        .toList();
+                write(Map.of(cluster, of(cluster).with(releases)));
             }
         }
 
@@ -251,7 +264,7 @@ final class ReleaseLedger {
                     .collect(Collectors.toSet());
         }
 
-        /** The releases that are to lose their labels. */
+        /** The releases that are to lose their labels, or to be paused. */
         Set<String> toRelease() {
             return of(cluster).at(place, Fate.RELEASE).map(Entry::id).collect(Collectors.toSet());
         }

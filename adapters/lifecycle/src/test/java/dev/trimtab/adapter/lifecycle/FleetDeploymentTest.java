@@ -260,6 +260,35 @@ final class FleetDeploymentTest {
     }
 
     @Test
+    void secretWithTheNameOfTheHelmOpIsReplacedAndNoneIsLeft() {
+        String name = KubeStore.name(helmOp("edge-01"));
+        Map<String, String> labels = Map.of(Owner.TARGET, "edge", Owner.CLUSTER, "edge-01");
+        manager.apply(KubeKind.SECRET, KubeKind.SECRET.object(FleetStandIn.WORKSPACE, name, labels));
+        ObjectNode fleets = manager.apply(KubeKind.SECRET,
+                KubeKind.SECRET.object(FleetStandIn.WORKSPACE, KubeStore.name(helmOp("edge-02")), Map.of()));
+
+        adapter.update("/bundle[name=hello]/release[name=hello]", "{'value':[{'path':'host','text':'db1'},{'path':'key','secret':'one'}]}");
+
+        await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("db1"));
+        await().until(() -> manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).isEmpty());
+        adapter.delete("/deployment[name=hello]");
+        await().untilAsserted(() -> assertThat(manager.list(KubeKind.SECRET, "", "")).containsExactly(fleets));
+    }
+
+    @Test
+    void lastValueGoesWhenItIsDeleted() {
+        String value = "/bundle[name=hello]/release[name=hello]/value[path=debug]";
+        assertThat(clusters.fleet().values("edge-01", "hello/hello")).isEmpty();
+        adapter.update(value, "{'text':'on'}");
+        await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("debug"));
+
+        adapter.delete(value);
+
+        await().untilAsserted(() -> assertThat(clusters.fleet().values("edge-01", "hello/hello")).doesNotContain("debug"));
+        adapter.expectOn("edge-01", "health=ready");
+    }
+
+    @Test
     void driftIsRepairedAndOtherPeoplesObjectsStay() {
         manager.apply(FleetStandIn.HELM_OP, FleetStandIn.HELM_OP.object(FleetStandIn.WORKSPACE, "theirs", Map.of()));
         ObjectNode edited = helmOp("edge-01");
