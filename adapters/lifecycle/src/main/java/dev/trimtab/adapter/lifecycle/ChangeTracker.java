@@ -117,9 +117,14 @@ final class ChangeTracker {
         }
         if (place.equals(Destination.HELM) && !forgotten.contains(cluster)) {
             change.arrived(cluster, id);
-        } else if (ledger.entry(cluster, place, id).filter(entry -> entry.fate() == ClusterLedger.Fate.RELEASE).isPresent()) {
-            change.handedOn(cluster, id, ReleaseSpec.title(id) + " is not uninstalled, as it may be somebody else's; what "
-                    + place + " has deployed stays");
+        } else if (ledger.entry(cluster, place, id)
+                .filter(entry -> entry.fate() == ClusterLedger.Fate.RELEASE)
+                .isPresent()) {
+            change.handedOn(
+                    cluster,
+                    id,
+                    ReleaseSpec.title(id) + " is not uninstalled, as it may be somebody else's; whatever " + place
+                            + " has deployed stays");
         } else {
             change.handedOn(
                     cluster,

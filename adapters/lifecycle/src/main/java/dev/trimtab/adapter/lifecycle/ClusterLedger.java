@@ -42,7 +42,8 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
             Fate fate,
             boolean keeps,
             long heldUntil,
-            boolean isImported, boolean hadFirstRevision) {
+            boolean isImported,
+            boolean hadFirstRevision) {
         /** Whether Fleet or Flux runs Helm. The provenance is then only that of the HelmOp or file. */
         boolean isDelegated() {
             return !place.equals(Destination.HELM);
@@ -73,7 +74,8 @@ record ClusterLedger(long generation, long heldUntil, List<Entry> releases) {
                     fate,
                     policy.keeps(),
                     policy.heldUntil().getEpochSecond(),
-                isImported, hadFirstRevision);
+                    isImported,
+                    hadFirstRevision);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.git.GitClient;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
@@ -8,7 +9,6 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -95,7 +95,8 @@ final class ConfigRepo {
      * @param due the releases that it must not have. Where their removal has waited, it is committed now
      * @param suspends whether a commit has to suspend a release
      */
-    synchronized Optional<BackendException> unpushed(String cluster, List<ReleaseSpec> releases, Set<String> due, boolean suspends) {
+    synchronized Optional<BackendException> unpushed(
+            String cluster, List<ReleaseSpec> releases, Set<String> due, boolean suspends) {
         boolean isQueued = waiting.stream().anyMatch(commit -> commit.clusters().containsKey(cluster));
         if (releases.equals(pushed.get(cluster))) {
             if ((due.isEmpty() && !suspends)

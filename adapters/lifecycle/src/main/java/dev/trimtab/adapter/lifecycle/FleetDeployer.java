@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
@@ -8,7 +9,6 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -82,9 +82,9 @@ final class FleetDeployer implements Deployer {
             oldFailures.values().removeIf(old -> old.until().isBefore(Instant.now()));
             for (ReleaseSpec release : releases) {
                 if (ledger.owns(release.id())) { // otherwise the configuration has changed meanwhile
-                statuses.put(release, converge(release, deployments));
+                    statuses.put(release, converge(release, deployments));
+                }
             }
-}
             ledger.sawFirstRevision(firstRevisions);
             for (String id : ledger.toRelease()) {
                 if (releases.stream().noneMatch(release -> release.is(id))) {
@@ -106,16 +106,23 @@ final class FleetDeployer implements Deployer {
                 deleteRest(id);
                 return;
             }
-            ObjectNode reference = source.deepCopy().retain("apiVersion", "kind").put("name", name).put("uid", source.at("/metadata/uid").asText());
+            ObjectNode reference = source.deepCopy()
+                    .retain("apiVersion", "kind")
+                    .put("name", name)
+                    .put("uid", source.at("/metadata/uid").asText());
             for (String secret : secretNames(id)) {
-                secrets.amend(secret, object -> object.withArray("/metadata/ownerReferences").add(reference));
+                secrets.amend(
+                        secret,
+                        object -> object.withArray("/metadata/ownerReferences").add(reference));
             }
         }
 
         private void remove(ReleaseLedger.At ledger, List<ReleaseSpec> releases) throws BackendException {
             Set<String> due = new HashSet<>(ledger.due());
             releases.forEach(release -> due.remove(release.id()));
-            for (String id : due) { deleteRest(id); }
+            for (String id : due) {
+                deleteRest(id);
+            }
             ledger.removed(due);
             Set<String> rest = new TreeSet<>(Sets.union(helmOps.rest(), gitRepos.rest()));
             if (!rest.isEmpty()) {
@@ -149,12 +156,15 @@ final class FleetDeployer implements Deployer {
                 String secretVersion = secret == null
                         ? ""
                         : secret.object().at("/metadata/resourceVersion").asText();
-JsonNode present = helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
+                JsonNode present =
+                        helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
                 OwnedObjects.Held held = release.chart().isGit()
                         ? gitRepos.put(objects.gitRepo(release))
                         : helmOps.put(objects.helmOp(release, values, secretVersion, present));
-                if (FleetStatus.isFirstRevision(held.object(), deployments)) { firstRevisions.add(release.id()); }
-deleteRest(release.id()); // what the release needed before
+                if (FleetStatus.isFirstRevision(held.object(), deployments)) {
+                    firstRevisions.add(release.id());
+                }
+                deleteRest(release.id()); // what the release needed before
                 if ((secret != null && secret.isDrifted()) || held.isDrifted()) {
                     return new ReleaseStatus(
                             Health.DRIFTED,

@@ -3,8 +3,6 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.util.List;
 import java.util.Optional;
 
 /** Fleet's objects for releases and groups. Each HelmOp and GitRepo has one cluster as its target: Trimtab runs the waves itself. */
@@ -23,7 +21,7 @@ final class FleetObjects {
     /** A digest of the spec. Fleet copies this label to the BundleDeployments that it makes of that spec. */
     static final String SPEC = "trimtab.dev/spec";
 
-    private static final Values NO_VALUES = Values.of(List.of(TextNode.valueOf("global: {}")));
+    private static final String TARGET_VALUES = "/targets/0/helm/values";
 
     private final Owner owner;
     private final String workspace;
@@ -43,13 +41,25 @@ final class FleetObjects {
      * @param present the manager's HelmOp, or an empty object
      */
     ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion, JsonNode present) {
-        ObjectNode object = helmOp(release, values, secretVersion);
-        boolean isSameSpec = present.at("/spec/labels").path(SPEC).equals(object.at("/spec/labels").path(SPEC));
-        return hasValues(present) && !hasValues(object) && !isSameSpec ? helmOp(release, NO_VALUES, secretVersion) : object;
+        ObjectNode object = helmOp(release, values);
+        ObjectNode spec = object.withObjectProperty("spec");
+        String digest = Owner.digest(spec + secretVersion);
+        if (hasValues(present)
+                && !hasValues(object)
+                && !present.at("/spec/labels").path(SPEC).asText().equals(digest)) {
+            // Kubernetes replaces a list whole. Elsewhere it turns an emptied map into null, which removes the chart's
+            // defaults.
+            spec.withObject(TARGET_VALUES).putObject("global");
+            digest = Owner.digest(spec + secretVersion);
+        }
+        spec.putObject("labels").put(SPEC, digest);
+        return object;
     }
 
     private static boolean hasValues(JsonNode helmOp) {
-        return helmOp.at("/spec/helm").has("values") || helmOp.at("/spec/helm").has("valuesFrom");
+        return helmOp.at("/spec/helm").has("values")
+                || helmOp.at("/spec/helm").has("valuesFrom")
+                || helmOp.path("spec").at(TARGET_VALUES).isObject();
     }
 
     /** Not the HelmOp's name: Fleet copies the Secret to where it keeps the plain values under that name. */
@@ -57,7 +67,7 @@ final class FleetObjects {
         return owner.name(id) + "-values";
     }
 
-    private ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
+    private ObjectNode helmOp(ReleaseSpec release, Values values) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
         ChartRef chart = release.chart();
@@ -92,8 +102,6 @@ final class FleetObjects {
                     .put("namespace", release.namespace())
                     .put("key", VALUES_KEY);
         }
-        String digest = Owner.digest(spec + secretVersion);
-        spec.putObject("labels").put(SPEC, digest);
         return object;
     }
 

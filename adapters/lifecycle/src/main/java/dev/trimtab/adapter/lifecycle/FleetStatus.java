@@ -51,7 +51,9 @@ final class FleetStatus {
     /** Whether the agent reports Helm's revision 1. A release that it has taken over has a later one. */
     static boolean isFirstRevision(JsonNode source, List<ObjectNode> deployments) {
         List<ObjectNode> own = own(source, deployments);
-        return !own.isEmpty() && own.stream().allMatch(one -> one.at("/status/release").asText().endsWith(":1"));
+        return !own.isEmpty()
+                && own.stream()
+                        .allMatch(one -> one.at("/status/release").asText().endsWith(":1"));
     }
 
     /** Whether Fleet refuses the spec, and has sent no earlier one to the cluster. */

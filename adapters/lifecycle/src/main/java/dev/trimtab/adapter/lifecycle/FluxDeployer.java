@@ -41,7 +41,7 @@ final class FluxDeployer implements Deployer {
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
         ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
         Set<String> due = ledger.due();
-Set<String> suspended = Sets.difference(ledger.toRelease(), ids(releases));
+        Set<String> suspended = Sets.difference(ledger.toRelease(), ids(releases));
         Optional<BackendException> unpushed = repo.unpushed(owner.cluster(), releases, due, !suspended.isEmpty());
         Set<String> gone = unpushed.isEmpty() ? Sets.union(due, suspended) : Set.of();
         listLeftBehind(ledger);
@@ -50,7 +50,8 @@ Set<String> suspended = Sets.difference(ledger.toRelease(), ids(releases));
         if (destination.hasApiServer()) {
             try {
                 read(
-                        session.client(destination.apiServer(), destination.credentials()), ledger,
+                        session.client(destination.apiServer(), destination.credentials()),
+                        ledger,
                         releases,
                         statuses,
                         unpushed.isEmpty() ? Sets.union(gone, ids(releases)) : Set.of());
@@ -59,7 +60,7 @@ Set<String> suspended = Sets.difference(ledger.toRelease(), ids(releases));
             }
         }
         ledger.removed(gone);
-listLeftBehind(ledger);
+        listLeftBehind(ledger);
         for (ReleaseSpec release : releases) {
             try {
                 release.chart().requireAllowed(shared.access());
@@ -93,7 +94,8 @@ listLeftBehind(ledger);
 
     /** @param settled the releases whose files are as they should be, so that a Secret which they do not need can go */
     private void read(
-            KubeClient client, ReleaseLedger.At ledger,
+            KubeClient client,
+            ReleaseLedger.At ledger,
             List<ReleaseSpec> releases,
             Map<ReleaseSpec, ReleaseStatus> statuses,
             Set<String> settled)
@@ -119,7 +121,9 @@ listLeftBehind(ledger);
                     release,
                     release.values().secrets().isEmpty() ? status : withSecret(release, secrets, helmRelease, status));
         }
-        ledger.sawFirstRevision(Sets.filter(ids(releases), id -> FluxStatus.hasFirstRevision(held.getOrDefault(owner.name(id), MissingNode.getInstance()))));
+        ledger.sawFirstRevision(Sets.filter(
+                ids(releases),
+                id -> FluxStatus.hasFirstRevision(held.getOrDefault(owner.name(id), MissingNode.getInstance()))));
         attempts.keySet().retainAll(ids(releases));
         secrets.delete(settled.stream().map(owner::name).toList());
     }

@@ -2,10 +2,10 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
-import dev.trimtab.document.edit.YamlText;
 import dev.trimtab.document.KubernetesYaml;
-import java.util.stream.Collectors;
+import dev.trimtab.document.edit.YamlText;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */
 final class FluxObjects {
@@ -38,7 +38,9 @@ final class FluxObjects {
     }
 
     private static String file(List<ObjectNode> objects) {
-        return objects.stream().map(YamlText::of).collect(Collectors.joining("---\n", "# Written by Trimtab. Change it there.\n", ""));
+        return objects.stream()
+                .map(YamlText::of)
+                .collect(Collectors.joining("---\n", "# Written by Trimtab. Change it there.\n", ""));
     }
 
     /** Flux neither upgrades a suspended release, nor uninstalls it when the file is deleted. */
@@ -46,7 +48,8 @@ final class FluxObjects {
         try {
             List<ObjectNode> objects = KubernetesYaml.manifests(file);
             objects.stream()
-                    .filter(object -> object.path("kind").asText().equals(HELM_RELEASE.kind()) && object.path("spec").isObject())
+                    .filter(object -> object.path("kind").asText().equals(HELM_RELEASE.kind())
+                            && object.path("spec").isObject())
                     .forEach(object -> object.withObjectProperty("spec").put("suspend", true));
             return file(objects);
         } catch (IllegalArgumentException _) {

@@ -83,7 +83,10 @@ final class FluxStatus {
 
     /** Whether Flux has made Helm's revision 1. Its history has none of the revisions from before a takeover. */
     static boolean hasFirstRevision(JsonNode helmRelease) {
-        return helmRelease.at("/status/history").valueStream().anyMatch(revision -> revision.path("version").asInt() == 1);
+        return helmRelease
+                .at("/status/history")
+                .valueStream()
+                .anyMatch(revision -> revision.path("version").asInt() == 1);
     }
 
     private static boolean isFalse(JsonNode condition) {

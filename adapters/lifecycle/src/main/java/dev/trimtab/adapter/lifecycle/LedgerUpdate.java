@@ -31,13 +31,15 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, ChangeInfo chan
                 .filter(present -> present.destination().place().equals(entry.place()))
                 .flatMap(present -> present.deploymentOf(entry.id()));
         if (wanted.isPresent()) {
-            boolean isGivenBack = entry.isImported() && !entry.isDelegated() && !wanted.get().adopts(entry.id());
+            boolean isGivenBack =
+                    entry.isImported() && !entry.isDelegated() && !wanted.get().adopts(entry.id());
             return Optional.of(entry.under(wanted.get().policy()).with(isGivenBack ? Fate.RELEASE : Fate.WANTED));
         }
         Entry leaving = planner.policy(entry.deployment()).map(entry::under).orElse(entry);
-        boolean isUndone = entry.fate() == Fate.WANTED
-                && (change.undoesImport() || !entry.isDeletedOnRemoval(change.isUndo()));
-        if (entry.fate() == Fate.RELEASE || (isUndone && (entry.isDelegated() || entry.isImported() || change.undoesImport()))) {
+        boolean isUndone =
+                entry.fate() == Fate.WANTED && (change.undoesImport() || !entry.isDeletedOnRemoval(change.isUndo()));
+        if (entry.fate() == Fate.RELEASE
+                || (isUndone && (entry.isDelegated() || entry.isImported() || change.undoesImport()))) {
             return Optional.of(leaving.with(Fate.RELEASE));
         }
         return isUndone || entry.keeps() || leaving.keeps()
@@ -59,7 +61,8 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, ChangeInfo chan
                                         Fate.WANTED,
                                         false,
                                         0,
-                                        false, false)))
+                                        false,
+                                        false)))
                         .toList();
         return ClusterLedger.empty(generation).with(releases);
     }

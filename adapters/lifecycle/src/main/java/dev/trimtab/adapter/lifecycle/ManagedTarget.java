@@ -191,7 +191,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     List<Preview> preview(JsonNode configuration, boolean isUndo) {
         List<Change> changes = changes(configuration);
         var effects = new ReleaseEffects(shared, accepted, configuration, isUndo);
-Set<List<String>> uninstalled = effects.uninstalled();
+        Set<List<String>> uninstalled = effects.uninstalled();
         Map<String, ClusterPlan> plans = new TreeMap<>();
         changes.forEach(change -> plans.compute(change.cluster(), (_, _) -> change.after()));
         Map<List<String>, String> running = new RunningReleases(shared).previews(plans);
@@ -201,7 +201,8 @@ Set<List<String>> uninstalled = effects.uninstalled();
                         PlanDifference.of(
                                 change.before(),
                                 change.after(),
-                                id -> uninstalled.contains(List.of(change.cluster(), id)), id -> effects.pauses(change.cluster(), id),
+                                id -> uninstalled.contains(List.of(change.cluster(), id)),
+                                id -> effects.pauses(change.cluster(), id),
                                 id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
                         false))
                 .filter(preview -> !preview.text().isEmpty())

@@ -6,13 +6,13 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
-import java.util.function.Consumer;
-import java.util.Optional;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -17,7 +17,8 @@ final class PlanDifference {
     static String of(
             @Nullable ClusterPlan before,
             @Nullable ClusterPlan after,
-            Predicate<String> isUninstalled, Predicate<String> isPaused,
+            Predicate<String> isUninstalled,
+            Predicate<String> isPaused,
             Function<String, Optional<String>> ofRunning) {
         boolean stays = before != null && after != null && before.destination().isSamePlace(after.destination());
         Map<String, ReleaseSpec> old = byId(before);
@@ -26,7 +27,9 @@ final class PlanDifference {
         old.forEach((id, release) -> {
             if (!stays || !now.containsKey(id)) {
                 lines.add(
-                        isUninstalled.test(id) ? "uninstall " + name(release) : "leave " + name(release) + " as it is" + (isPaused.test(id) ? pause(before) : ""));
+                        isUninstalled.test(id)
+                                ? "uninstall " + name(release)
+                                : "leave " + name(release) + " as it is" + (isPaused.test(id) ? pause(before) : ""));
             }
         });
         now.forEach((id, release) -> {
@@ -35,7 +38,8 @@ final class PlanDifference {
             if (running.isPresent()) {
                 lines.add(running.get());
             } else if (was == null) {
-                lines.add("install " + name(release) + ": " + release.chart().name() + " " + release.version() + takeover(after));
+                lines.add("install " + name(release) + ": " + release.chart().name() + " " + release.version()
+                        + takeover(after));
             } else if (!was.chart().name().equals(release.chart().name())) {
                 lines.add("replace " + name(release) + " by " + release.chart().name() + " " + release.version());
             } else if (!was.version().equals(release.version())) {
@@ -59,7 +63,9 @@ final class PlanDifference {
 
     private static String pause(@Nullable ClusterPlan plan) {
         return ": it may be somebody else's. "
-                + (isFleet(plan) ? "If Fleet has accepted it, it stays there, paused" : "Its file stays in Git, suspended")
+                + (isFleet(plan)
+                        ? "If Fleet has accepted it, it stays there, paused"
+                        : "Its file stays in Git, suspended")
                 + ". To uninstall it, delete it from the configuration instead";
     }
 

@@ -136,7 +136,8 @@ final class ReleaseLedger {
     /** The releases of a cluster that have yet to be uninstalled or paused. */
     List<Entry> leaving(String cluster) {
         return of(cluster).releases().stream()
-                .filter(entry -> entry.fate() == Fate.UNINSTALL || (entry.fate() == Fate.RELEASE && entry.isDelegated()))
+                .filter(entry ->
+                        entry.fate() == Fate.UNINSTALL || (entry.fate() == Fate.RELEASE && entry.isDelegated()))
                 .toList();
     }
 
@@ -231,8 +232,10 @@ final class ReleaseLedger {
                             Fate.UNINSTALL,
                             false,
                             0,
-                         isImported, false);
-                    if (ledger.find(place, id).isEmpty() && (wanted.isPresent() || !(isAdopted || entry.isDelegated()))) {
+                            isImported,
+                            false);
+                    if (ledger.find(place, id).isEmpty()
+                            && (wanted.isPresent() || !(isAdopted || entry.isDelegated()))) {
                         releases.add(wanted.map(by -> entry.under(by.policy()).with(Fate.WANTED))
                                 .orElse(entry));
                     }
@@ -243,7 +246,10 @@ final class ReleaseLedger {
 
         /** Fleet or Flux has installed these releases where there were none, so an undo may uninstall them. */
         void sawFirstRevision(Set<String> ids) throws BackendUnavailableException {
-            Predicate<Entry> isNews = entry -> !entry.hadFirstRevision() && entry.fate() == Fate.WANTED && entry.place().equals(place) && ids.contains(entry.id());
+            Predicate<Entry> isNews = entry -> !entry.hadFirstRevision()
+                    && entry.fate() == Fate.WANTED
+                    && entry.place().equals(place)
+                    && ids.contains(entry.id());
             if (of(cluster).releases().stream().noneMatch(isNews)) {
                 return;
             }

@@ -264,15 +264,20 @@ final class FleetDeploymentTest {
         String name = KubeStore.name(helmOp("edge-01"));
         Map<String, String> labels = Map.of(Owner.TARGET, "edge", Owner.CLUSTER, "edge-01");
         manager.apply(KubeKind.SECRET, KubeKind.SECRET.object(FleetStandIn.WORKSPACE, name, labels));
-        ObjectNode fleets = manager.apply(KubeKind.SECRET,
+        ObjectNode fleets = manager.apply(
+                KubeKind.SECRET,
                 KubeKind.SECRET.object(FleetStandIn.WORKSPACE, KubeStore.name(helmOp("edge-02")), Map.of()));
 
-        adapter.update("/bundle[name=hello]/release[name=hello]", "{'value':[{'path':'host','text':'db1'},{'path':'key','secret':'one'}]}");
+        adapter.update(
+                "/bundle[name=hello]/release[name=hello]",
+                "{'value':[{'path':'host','text':'db1'},{'path':'key','secret':'one'}]}");
 
         await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("db1"));
-        await().until(() -> manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).isEmpty());
+        await().until(() ->
+                manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).isEmpty());
         adapter.delete("/deployment[name=hello]");
-        await().untilAsserted(() -> assertThat(manager.list(KubeKind.SECRET, "", "")).containsExactly(fleets));
+        await().untilAsserted(
+                        () -> assertThat(manager.list(KubeKind.SECRET, "", "")).containsExactly(fleets));
     }
 
     @Test
@@ -284,7 +289,11 @@ final class FleetDeploymentTest {
 
         adapter.delete(value);
 
-        await().untilAsserted(() -> assertThat(clusters.fleet().values("edge-01", "hello/hello")).doesNotContain("debug"));
+        await().untilAsserted(() ->
+                assertThat(clusters.fleet().values("edge-01", "hello/hello")).doesNotContain("debug"));
+        assertThat(helmOp("edge-01").at("/spec/helm").has("values"))
+                .as("where Kubernetes turns {} into null")
+                .isFalse();
         adapter.expectOn("edge-01", "health=ready");
     }
 
