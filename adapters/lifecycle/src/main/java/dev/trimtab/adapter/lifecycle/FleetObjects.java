@@ -21,6 +21,8 @@ final class FleetObjects {
     /** A digest of the spec. Fleet copies this label to the BundleDeployments that it makes of that spec. */
     static final String SPEC = "trimtab.dev/spec";
 
+    private static final String TARGET_VALUES = "/targets/0/helm/values";
+
     private final Owner owner;
     private final String workspace;
     private final boolean correctsDrift;
@@ -31,8 +33,41 @@ final class FleetObjects {
         this.correctsDrift = correctsDrift;
     }
 
-    /** @param secretVersion changes with its Secret; empty without one */
-    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
+    /**
+     * Without any values, Fleet's upgrade keeps the previous ones. So a HelmOp that has had values gets an empty {@code global}. Others do
+     * not, as a chart's schema may forbid it.
+     *
+     * @param secretVersion changes with its Secret; empty without one
+     * @param present the manager's HelmOp, or an empty object
+     */
+    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion, JsonNode present) {
+        ObjectNode object = helmOp(release, values);
+        ObjectNode spec = object.withObjectProperty("spec");
+        String digest = Owner.digest(spec + secretVersion);
+        if (hasValues(present)
+                && !hasValues(object)
+                && !present.at("/spec/labels").path(SPEC).asText().equals(digest)) {
+            // Kubernetes replaces a list whole. Elsewhere it turns an emptied map into null, which removes the chart's
+            // defaults.
+            spec.withObject(TARGET_VALUES).putObject("global");
+            digest = Owner.digest(spec + secretVersion);
+        }
+        spec.putObject("labels").put(SPEC, digest);
+        return object;
+    }
+
+    private static boolean hasValues(JsonNode helmOp) {
+        return helmOp.at("/spec/helm").has("values")
+                || helmOp.at("/spec/helm").has("valuesFrom")
+                || helmOp.path("spec").at(TARGET_VALUES).isObject();
+    }
+
+    /** Not the HelmOp's name: Fleet copies the Secret to where it keeps the plain values under that name. */
+    String secretName(String id) {
+        return owner.name(id) + "-values";
+    }
+
+    private ObjectNode helmOp(ReleaseSpec release, Values values) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
         ChartRef chart = release.chart();
@@ -49,13 +84,13 @@ final class FleetObjects {
         if (!chart.credentials().isEmpty()) {
             spec.put("helmSecretName", chart.credentials());
         } else if (chart.isPlainHttp()) {
-            spec.put("helmSecretName", owner.name(release.id()));
+            spec.put("helmSecretName", secretName(release.id()));
         }
         if (!values.withoutSecrets().isEmpty()) {
             helm.set("values", values.withoutSecrets());
         }
         if (!values.secrets().isEmpty()) {
-            String secret = owner.name(release.id());
+            String secret = secretName(release.id());
             spec.putArray("downstreamResources")
                     .addObject()
                     .put("kind", "Secret")
@@ -67,14 +102,12 @@ final class FleetObjects {
                     .put("namespace", release.namespace())
                     .put("key", VALUES_KEY);
         }
-        String digest = Owner.digest(spec + secretVersion);
-        spec.putObject("labels").put(SPEC, digest);
         return object;
     }
 
     /** Has the secret values, which Fleet copies to the cluster, and the choice of plain HTTP. Empty if the release needs neither. */
     Optional<ObjectNode> secret(ReleaseSpec release, Values values) {
-        ObjectNode secret = KubeKind.SECRET.object(workspace, owner.name(release.id()), owner.labels());
+        ObjectNode secret = KubeKind.SECRET.object(workspace, secretName(release.id()), owner.labels());
         ObjectNode data = secret.putObject("data");
         if (!values.secrets().isEmpty()) {
             data.put(VALUES_KEY, Values.base64(values.secrets().toString()));

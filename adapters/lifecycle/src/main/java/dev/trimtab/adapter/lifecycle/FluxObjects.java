@@ -2,8 +2,10 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.document.KubernetesYaml;
 import dev.trimtab.document.edit.YamlText;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */
 final class FluxObjects {
@@ -32,8 +34,27 @@ final class FluxObjects {
 
     /** Has the same text for the same release, and no secret value. */
     String file(ReleaseSpec release) {
-        return "# Written by Trimtab. Change it there.\n" + YamlText.of(source(release)) + "---\n"
-                + YamlText.of(helmRelease(release));
+        return file(List.of(source(release), helmRelease(release)));
+    }
+
+    private static String file(List<ObjectNode> objects) {
+        return objects.stream()
+                .map(YamlText::of)
+                .collect(Collectors.joining("---\n", "# Written by Trimtab. Change it there.\n", ""));
+    }
+
+    /** Flux neither upgrades a suspended release, nor uninstalls it when the file is deleted. */
+    static String suspended(String file) {
+        try {
+            List<ObjectNode> objects = KubernetesYaml.manifests(file);
+            objects.stream()
+                    .filter(object -> object.path("kind").asText().equals(HELM_RELEASE.kind())
+                            && object.path("spec").isObject())
+                    .forEach(object -> object.withObjectProperty("spec").put("suspend", true));
+            return file(objects);
+        } catch (IllegalArgumentException _) {
+            return file; // somebody has broken it, and Flux cannot apply it either
+        }
     }
 
     ObjectNode source(ReleaseSpec release) {
