@@ -203,13 +203,18 @@ final class GnmiConnection implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        shutDown();
+        // An adapter may be slow to stop. The one thread for the reports of all backends needs the lock meanwhile.
+        dialer.close();
+    }
+
+    private synchronized void shutDown() {
         closed = true;
         endReports();
         session = 0;
         if (channel != null) {
             channel.shutdownNow();
         }
-        dialer.close();
     }
 }

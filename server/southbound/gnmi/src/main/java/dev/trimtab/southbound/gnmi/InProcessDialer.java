@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.util.Optional;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterException;
@@ -64,10 +65,12 @@ final class InProcessDialer implements Dialer {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        endDialing().ifPresent(AdapterHost.Lease::close); // it may wait for the adapter, so without the lock
+    }
+
+    private synchronized Optional<AdapterHost.Lease> endDialing() {
         closed = true;
-        if (lease != null) {
-            lease.close();
-        }
+        return Optional.ofNullable(lease);
     }
 }
