@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.util.concurrent.CompletableFuture;
+import io.grpc.inprocess.InProcessChannelBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -99,7 +101,29 @@ class ConnectionTest {
         }
     }
 
-    @Test
+    @Test void subscriptionEndsWhileItsAdapterIsSlowToStop() {
+ var stopping = new CompletableFuture<Boolean>();
+ var stopped = new CompletableFuture<Boolean>();
+ ManagedChannel channel = InProcessChannelBuilder.forName("nobody").build().shutdownNow();
+ var connection = new GnmiConnection(new Dialer() {
+  @Override public List<String> addresses() { return List.of(); }
+
+  @Override public ManagedChannel open(String address) { return channel; }
+
+  @Override public ManagedChannel openForReports(String address) { return channel; }
+
+  @Override public String explain(String address, Status status) { return ""; }
+
+  @Override public void close() { stopping.complete(true); stopped.join(); }
+ }, () -> {});
+ Thread.startVirtualThread(connection::close);
+ stopping.join();
+
+ assertThat(CompletableFuture.runAsync(() -> connection.reportEnded(channel))).succeedsWithin(Duration.ofMinutes(1));
+ stopped.complete(true);
+}
+
+@Test
     void certificatesAndPasswordOfAFolderOpenTheWay() throws Exception {
         startSecured();
         credentials("ca.crt", Files.readString(ofDevice.certificate()));
