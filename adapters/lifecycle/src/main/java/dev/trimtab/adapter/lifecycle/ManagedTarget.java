@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.lifecycle;
 
-import dev.trimtab.adapter.kit.LoopThread;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Sets;
@@ -11,6 +10,7 @@ import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.LoopThread;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
@@ -379,7 +379,8 @@ final class ManagedTarget implements ClusterWorker.Host {
     }
 
     void close() {
-        List<LoopThread> loops = workers.values().stream().map(ClusterWorker::loop).toList();
+        List<LoopThread> loops =
+                workers.values().stream().map(ClusterWorker::loop).toList();
         loops.forEach(LoopThread::stop);
         loops.forEach(LoopThread::join);
         deployers.close();

@@ -1,8 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.trimtab.core.candidate.Stopwatch;
-import org.jspecify.annotations.Nullable;
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +10,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
@@ -40,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,23 +81,31 @@ class IdempotencyTest {
         return new Command(principal, List.of(operation), "", "key-1", Map.of(), false);
     }
 
-    @Test void observerHearsOfACommitOnceAndBeforeAnyReader() {
- List<String> events = new CopyOnWriteArrayList<>();
- CommitObserver observer = () -> new CommitObserver.Observation() {
-  @Override public void committed(long transaction) { events.add("committed " + transaction); }
+    @Test
+    void observerHearsOfACommitOnceAndBeforeAnyReader() {
+        List<String> events = new CopyOnWriteArrayList<>();
+        CommitObserver observer = () -> new CommitObserver.Observation() {
+            @Override
+            public void committed(long transaction) {
+                events.add("committed " + transaction);
+            }
 
-  @Override public void answered(List<Stopwatch.Stage> stages, long transaction, @Nullable Failure failure) { events.add("answered " + transaction); }
- };
- server.service().extend(new CommitPorts(List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(observer)));
- server.targets().onSnapshot(snapshot -> events.add("shown " + snapshot.transaction()));
+            @Override
+            public void answered(List<Stopwatch.Stage> stages, long transaction, @Nullable Failure failure) {
+                events.add("answered " + transaction);
+            }
+        };
+        server.service()
+                .extend(new CommitPorts(List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(observer)));
+        server.targets().onSnapshot(snapshot -> events.add("shown " + snapshot.transaction()));
 
- long index = commit(ADMIN, PEN).index();
- commit(ADMIN, PEN);
+        long index = commit(ADMIN, PEN).index();
+        commit(ADMIN, PEN);
 
- assertThat(events).containsExactly("committed " + index, "shown " + index, "answered " + index, "answered 0");
-}
+        assertThat(events).containsExactly("committed " + index, "shown " + index, "answered " + index, "answered 0");
+    }
 
-@Test
+    @Test
     void reusedKeyWithAnotherChangeIsRefusedAlsoAfterARestart() {
         long first = commit(ADMIN, PEN).index();
 

@@ -440,11 +440,11 @@ class AlarmsApiTest {
                     new Found(raised));
         };
         Path error = Path.parse("/system/targets/target[name=probe]/state/last-error");
-        targets.report(TargetId.SYSTEM, List.of(new Edit.Put(error, "\"lost\"", null)), Instant.now());check.accept("first");
+        targets.report(TargetId.SYSTEM, List.of(new Edit.Put(error, "\"lost\"", null)), Instant.now());
+        check.accept("first");
         List<String> all = List.copyOf(checked);
         assertThat(all).contains("acme", "probe");
 
-        
         targets.report(TargetId.SYSTEM, List.of(new Edit.Put(error, "\"again\"", null)), Instant.now());
         check.accept("first");
         assertThat(checked).containsExactly("probe");

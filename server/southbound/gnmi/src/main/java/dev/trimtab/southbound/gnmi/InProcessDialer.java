@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import java.util.Optional;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterException;
@@ -9,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

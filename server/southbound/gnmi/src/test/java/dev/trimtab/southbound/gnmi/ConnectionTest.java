@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import java.util.concurrent.CompletableFuture;
-import io.grpc.inprocess.InProcessChannelBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +22,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -37,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -101,29 +101,50 @@ class ConnectionTest {
         }
     }
 
-    @Test void subscriptionEndsWhileItsAdapterIsSlowToStop() {
- var stopping = new CompletableFuture<Boolean>();
- var stopped = new CompletableFuture<Boolean>();
- ManagedChannel channel = InProcessChannelBuilder.forName("nobody").build().shutdownNow();
- var connection = new GnmiConnection(new Dialer() {
-  @Override public List<String> addresses() { return List.of(); }
+    @Test
+    void subscriptionEndsWhileItsAdapterIsSlowToStop() {
+        var stopping = new CompletableFuture<Boolean>();
+        var stopped = new CompletableFuture<Boolean>();
+        ManagedChannel channel =
+                InProcessChannelBuilder.forName("nobody").build().shutdownNow();
+        var connection = new GnmiConnection(
+                new Dialer() {
+                    @Override
+                    public List<String> addresses() {
+                        return List.of();
+                    }
 
-  @Override public ManagedChannel open(String address) { return channel; }
+                    @Override
+                    public ManagedChannel open(String address) {
+                        return channel;
+                    }
 
-  @Override public ManagedChannel openForReports(String address) { return channel; }
+                    @Override
+                    public ManagedChannel openForReports(String address) {
+                        return channel;
+                    }
 
-  @Override public String explain(String address, Status status) { return ""; }
+                    @Override
+                    public String explain(String address, Status status) {
+                        return "";
+                    }
 
-  @Override public void close() { stopping.complete(true); stopped.join(); }
- }, () -> {});
- Thread.startVirtualThread(connection::close);
- stopping.join();
+                    @Override
+                    public void close() {
+                        stopping.complete(true);
+                        stopped.join();
+                    }
+                },
+                () -> {});
+        Thread.startVirtualThread(connection::close);
+        stopping.join();
 
- assertThat(CompletableFuture.runAsync(() -> connection.reportEnded(channel))).succeedsWithin(Duration.ofMinutes(1));
- stopped.complete(true);
-}
+        assertThat(CompletableFuture.runAsync(() -> connection.reportEnded(channel)))
+                .succeedsWithin(Duration.ofMinutes(1));
+        stopped.complete(true);
+    }
 
-@Test
+    @Test
     void certificatesAndPasswordOfAFolderOpenTheWay() throws Exception {
         startSecured();
         credentials("ca.crt", Files.readString(ofDevice.certificate()));
