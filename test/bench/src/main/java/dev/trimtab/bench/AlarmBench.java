@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,12 +29,24 @@ import java.util.stream.IntStream;
 final class AlarmBench {
     private static final int FAULTS = 100;
     private static final int STANDING = 10_000;
+    private static final int ON_FIRST_PAGE = 500;
     private static final int CLIENTS = 16;
     private static final int TURNS = 6;
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String CLEARED =
             "/system/alarms/alarm-list/alarm[resource=*][alarm-type-id=backend-refused][alarm-type-qualifier=*]/is-cleared";
+
+    /** What the portal's first page asks for once it knows the user. */
+    private static final List<String> FIRST_PAGE = List.of(
+            "overview",
+            "alarms?limit=200&group-by=trimtab/model",
+            "transactions?limit=5",
+            "change-requests",
+            "pending-commits",
+            "workflow-instances?status=running&limit=1000",
+            "change-sets",
+            "rollouts?limit=1000");
 
     private final Path folder;
 
@@ -45,6 +60,9 @@ final class AlarmBench {
         }
         if (isAsked.test("alarm.heap")) {
             show.accept(heap());
+        }
+        if (isAsked.test("alarm.first-page")) {
+            firstPage(show);
         }
         if (isAsked.test("alarm.flap")) {
             flap(show);
@@ -87,23 +105,14 @@ final class AlarmBench {
         try (ServerProcess server = Processes.server(folder.resolve("heap"));
                 var client = new Client(server);
                 var rest = new Clients(server)) {
-            client.set(
-                    "system",
-                    "/system/targets",
-                    IntStream.range(0, STANDING)
-                            .mapToObj("{\"name\":\"t%d\",\"model\":\"flat\",\"version\":\"1.0.0\"}"::formatted)
-                            .collect(Collectors.joining(",", "{\"target\":[", "]}")));
+            addTargets(client, _ -> "");
 
             long before = settledHeap(server, client);
             client.set(
                     "system",
                     "/system/alarms/rule[name=all]",
                     "{\"model\":\"system\",\"path\":\"/system/targets/target/state/sync\",\"equals\":\"none\"}");
-            await(() -> rest.rest("GET", "/api/v1/alarms?limit=0", "", "")
-                            .body()
-                            .path("total")
-                            .asInt()
-                    == STANDING);
+            awaitAlarms(rest, STANDING);
             return TelemetryBench.row(
                     "alarm.heap",
                     STANDING + " raised alarms",
@@ -112,6 +121,55 @@ final class AlarmBench {
                     null,
                     20);
         }
+    }
+
+    private static void addTargets(Client client, IntFunction<String> moreMembers) {
+        client.set(
+                "system",
+                "/system/targets",
+                IntStream.range(0, STANDING)
+                        .mapToObj(i -> "{\"name\":\"t%d\",\"model\":\"flat\",\"version\":\"1.0.0\"%s}"
+                                .formatted(i, moreMembers.apply(i)))
+                        .collect(Collectors.joining(",", "{\"target\":[", "]}")));
+    }
+
+    private static void awaitAlarms(Clients rest, int count) {
+        await(() -> rest.rest("GET", "/api/v1/alarms?limit=0", "", "")
+                        .body()
+                        .path("total")
+                        .asInt()
+                == count);
+    }
+
+    /** Until all requests of the page are answered: the first time after a start, and later. No browser draws it. */
+    private void firstPage(Consumer<Row> show) {
+        try (ServerProcess server = Processes.server(folder.resolve("first-page"));
+                var client = new Client(server);
+                var rest = new Clients(server);
+                var portal = new AdminClient(server)) {
+            addTargets(client, i -> i < ON_FIRST_PAGE ? ",\"description\":\"faulty\"" : "");
+            client.set(
+                    "system",
+                    "/system/alarms/rule[name=faulty]",
+                    "{\"model\":\"system\",\"path\":\"/system/targets/target/description\",\"equals\":\"faulty\"}");
+            awaitAlarms(rest, ON_FIRST_PAGE);
+            String workload = STANDING + " targets, " + ON_FIRST_PAGE + " alarms";
+            long start = System.nanoTime();
+            openFirstPage(portal);
+            show.accept(TelemetryBench.row(
+                    "alarm.first-page.cold", workload, FleetBench.secondsSince(start), "s", null, 2));
+            show.accept(TelemetryBench.row(
+                    "alarm.first-page", workload, FleetBench.medianSeconds(_ -> openFirstPage(portal)), "s", null, 2));
+        }
+    }
+
+    private static void openFirstPage(AdminClient portal) {
+        portal.download("/api/v1/me");
+        FIRST_PAGE.stream()
+                .map(path -> CompletableFuture.runAsync(
+                        () -> portal.download("/api/v1/" + path), Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     /** After small changes have pushed the large ones out of the feed. */

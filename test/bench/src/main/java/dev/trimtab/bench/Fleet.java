@@ -1,6 +1,9 @@
 package dev.trimtab.bench;
 
 import dev.trimtab.fixtures.server.ClusterFiles;
+import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
@@ -33,7 +36,7 @@ final class Fleet implements AutoCloseable {
     /** @param writes the Sets that had values */
     record Counts(long connections, long writes, long reads) {}
 
-    /** The seconds that a plain client needs to connect to all devices and read them, and to change a leaf of each and read it back. */
+    /** The seconds that a plain client needs to connect to all devices and read them, and to read a leaf of each, change it and read it back. */
     record Plain(double read, double change) {}
 
     Fleet(Path folder, int size) throws IOException {
@@ -59,12 +62,12 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Adds all devices to a server. Each has its configuration before it is connected, and so gets it in one Set. */
-    void addTo(Client server) {
+    void addTo(Client server, boolean hasTelemetry) {
         setOfAll(server, """
             "model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}]""");
         each(i -> server.addEntries("d" + i, 0, ENTRIES));
         setOfAll(server, """
-            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":false}""".formatted(process.port()));
+            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b}""".formatted(process.port(), hasTelemetry));
     }
 
     private void setOfAll(Client server, String members) {
@@ -107,15 +110,13 @@ final class Fleet implements AutoCloseable {
                 .limit(size)
                 .toList();
         try {
-            each(i -> gNMIGrpc.newBlockingStub(channels.get(i))
-                    .get(Client.getLeaf("d" + i, 0).toBuilder()
-                            .setPath(0, dev.trimtab.proto.gnmi.Path.getDefaultInstance())
-                            .build()));
+            each(i -> beginSession(gNMIGrpc.newBlockingStub(channels.get(i)), "d" + i));
             double read = FleetBench.secondsSince(start);
             return new Plain(
                     read,
                     FleetBench.medianSeconds(round -> each(i -> {
                         var device = gNMIGrpc.newBlockingStub(channels.get(i));
+                        device.get(Client.getLeaf("d" + i, 0));
                         device.set(Client.update("d" + i, Client.leaf(0), "\"plain " + round + '"')
                                 .build());
                         device.get(Client.getLeaf("d" + i, 0));
@@ -123,6 +124,21 @@ final class Fleet implements AutoCloseable {
         } finally {
             channels.forEach(ManagedChannel::shutdownNow);
         }
+    }
+
+    /** The calls of a new leader: the modules, an empty Set with its term, and the configuration. */
+    private static void beginSession(gNMIGrpc.gNMIBlockingStub device, String name) {
+        GetRequest leaf = Client.getLeaf(name, 0);
+        device.capabilities(CapabilityRequest.getDefaultInstance());
+        var fence = SetRequest.newBuilder().setPrefix(leaf.getPrefix());
+        fence.addExtensionBuilder()
+                .getMasterArbitrationBuilder()
+                .getElectionIdBuilder()
+                .setLow(1);
+        device.set(fence.build());
+        device.get(leaf.toBuilder()
+                .setPath(0, dev.trimtab.proto.gnmi.Path.getDefaultInstance())
+                .build());
     }
 
     private void each(IntConsumer call) {

@@ -19,9 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What many devices cost, each with TLS, 200 leaves and no telemetry: on one server, and when a cluster loses its leader.
+ * What many devices cost, each with TLS and 200 leaves: on one server, with telemetry, and when a cluster loses its leader.
  *
  * <p>The property {@code bench.devices} says how many, 10,000 if it is not set. A tenth of them comes first, to show how each figure grows.
+ * Names have the size, as in {@code fleet.1000.server.idle}. Only the tenth runs with telemetry.
  */
 final class FleetBench {
     private static final int DEVICES = Integer.getInteger("bench.devices", 10_000);
@@ -31,6 +32,7 @@ final class FleetBench {
     /** One heartbeat of each connection. */
     private static final Duration IDLE = Duration.ofSeconds(25);
 
+    private static final Duration TWO_SAMPLES = Duration.ofSeconds(2L * FleetDevices.SAMPLE_SECONDS);
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Pattern IN_SYNC = Pattern.compile("in-sync");
     private static final Pattern DEVICE_ALARM = Pattern.compile("an alarm is raised target=\"d");
@@ -44,17 +46,21 @@ final class FleetBench {
     void run(Predicate<String> isAsked, Consumer<Row> show) {
         List<Row> few = measure(DEVICES / 10, isAsked, show);
         List<Row> many = measure(DEVICES, isAsked, show);
-        for (int i = 0; i < many.size(); i++) {
-            Row row = many.get(i);
-            double growth = row.value() / few.get(i).value();
-            if (row.value() > 0) {
+        for (Row row : many) {
+            String name = row.name().replace(prefix(DEVICES), prefix(DEVICES / 10));
+            Row tenth = few.stream()
+                    .filter(one -> one.name().equals(name))
+                    .findAny()
+                    .orElse(null);
+            if (tenth != null && row.value() > 0) {
+                double growth = row.value() / tenth.value();
                 show.accept(new Row(
                         row.name() + ".growth",
                         row.workload(),
                         growth,
                         "times",
                         null,
-                        few.get(i).workload(),
+                        tenth.workload(),
                         growth,
                         "at most " + GROWTH_MAX,
                         growth <= GROWTH_MAX));
@@ -62,14 +68,24 @@ final class FleetBench {
         }
     }
 
+    private static String prefix(int size) {
+        return "fleet." + size + ".";
+    }
+
     private List<Row> measure(int size, Predicate<String> isAsked, Consumer<Row> show) {
+        if (!isAsked.test(prefix(size))) {
+            return List.of();
+        }
         Path place = folder.resolve("fleet-" + size);
         List<Row> rows = new ArrayList<>();
         try (var fleet = new Fleet(place, size)) {
-            if (isAsked.test("fleet.server.")) {
+            if (isAsked.test(prefix(size) + "server.")) {
                 server(fleet, place.resolve("server")).forEach(show.andThen(rows::add));
             }
-            if (isAsked.test("fleet.fail-over.")) {
+            if (size < DEVICES && isAsked.test(prefix(size) + "telemetry.")) {
+                telemetry(fleet, place.resolve("telemetry")).forEach(show);
+            }
+            if (isAsked.test(prefix(size) + "fail-over.")) {
                 failOver(fleet, place.resolve("cluster")).forEach(show.andThen(rows::add));
             }
             return rows;
@@ -83,22 +99,22 @@ final class FleetBench {
         double change;
         try (ServerProcess server = Processes.server(place, fleet.serverSettings());
                 var client = new Client(server)) {
-            fill(fleet, server);
+            fill(fleet, server, false);
             change = medianSeconds(round -> client.setLeafOfAll(fleet.size(), "round " + round));
             rows.add(row(
-                    "fleet.server.connections",
+                    "server.connections",
                     fleet,
                     (double) fleet.counts().connections(),
                     "",
                     "one each",
                     fleet.size(),
                     1));
-            rows.add(row("fleet.server.ask", fleet, medianSeconds(_ -> ask(server)), "s", "1 s", 1, 1));
-            rows.add(row("fleet.server.heap", fleet, server.heapBytes() / 1e6, "MB", "1.2 GB", 1200, 1));
-            rows.add(row("fleet.server.idle", fleet, idlePercent(server), "% core", "15 %", 15, 1));
+            rows.add(row("server.ask", fleet, medianSeconds(_ -> ask(server)), "s", "1 s", 1, 1));
+            rows.add(row("server.heap", fleet, server.heapBytes() / 1e6, "MB", "1.2 GB", 1200, 1));
+            rows.add(row("server.idle", fleet, idlePercent(server), "% core", "10 %", 10, 1));
         }
         rows.add(row(
-                "fleet.server.change",
+                "server.change",
                 fleet,
                 change,
                 "s",
@@ -106,6 +122,27 @@ final class FleetBench {
                 fleet.plainClient().change(),
                 2));
         return rows;
+    }
+
+    /** Each device reports 100 counters every 10 seconds. The first period warms up. */
+    private static List<Row> telemetry(Fleet fleet, Path place) {
+        try (ServerProcess server = Processes.server(place, fleet.serverSettings());
+                var rest = new AdminClient(server)) {
+            fill(fleet, server, true);
+            IntStream.range(0, fleet.size())
+                    .mapToObj(i ->
+                            "/api/v1/targets/d%d/data/counter/%d?content=state".formatted(i, FleetDevices.COUNTERS - 1))
+                    .forEach(
+                            counter -> await(() -> rest.send("GET", counter, "").contains("value\":")));
+            var _ = idlePercent(server);
+            double idle = idlePercent(server, TWO_SAMPLES);
+            double heap = server.heapBytes() / 1e6;
+            String name = prefix(fleet.size()) + "telemetry.";
+            String workload = fleet.size() + " devices, 10 values/s each";
+            return List.of(
+                    new Row(name + "idle", workload, idle, "% core", null, "one core", idle / 100, null, null),
+                    new Row(name + "heap", workload, heap, "MB", null, "1 MB each", heap / fleet.size(), null, null));
+        }
     }
 
     /** Every entry of every device matches. */
@@ -120,9 +157,13 @@ final class FleetBench {
     }
 
     static double idlePercent(ServerProcess server) {
+        return idlePercent(server, IDLE);
+    }
+
+    private static double idlePercent(ServerProcess server, Duration period) {
         Duration before = server.processorTime();
         long start = System.nanoTime();
-        await(() -> secondsSince(start) >= IDLE.toSeconds());
+        await(() -> secondsSince(start) >= period.toSeconds());
         return server.processorTime().minus(before).toMillis() / 10.0 / secondsSince(start);
     }
 
@@ -135,7 +176,7 @@ final class FleetBench {
         try (var cluster = new LocalCluster(place, NODES, launcher(fleet))) {
             int leader = cluster.create().awaitReady();
             Processes.addFlatModel(cluster.process(leader));
-            fill(fleet, cluster.process(leader));
+            fill(fleet, cluster.process(leader), false);
             ServerProcess follower = cluster.process(leader % NODES + 1);
             try (var client = new Client(follower);
                     var rest = new AdminClient(follower)) {
@@ -158,17 +199,17 @@ final class FleetBench {
             }
         }
         return List.of(
-                row("fleet.fail-over.writes", fleet, writes, "s", "2 s", 2, 1),
+                row("fail-over.writes", fleet, writes, "s", "2 s", 2, 1),
                 row(
-                        "fleet.fail-over.in-sync",
+                        "fail-over.in-sync",
                         fleet,
                         inSync,
                         "s",
                         "a plain client",
                         fleet.plainClient().read(),
                         2),
-                row("fleet.fail-over.resent", fleet, (double) resent, "Sets", "one each", fleet.size(), 0),
-                row("fleet.fail-over.alarms", fleet, (double) alarms, "alarms", "one each", fleet.size(), 0));
+                row("fail-over.resent", fleet, (double) resent, "Sets", "one each", fleet.size(), 0),
+                row("fail-over.alarms", fleet, (double) alarms, "alarms", "one each", fleet.size(), 0));
     }
 
     /** With the cache for quick starts, as in {@link ClusterBench}. */
@@ -186,11 +227,11 @@ final class FleetBench {
         };
     }
 
-    private static void fill(Fleet fleet, ServerProcess server) {
+    private static void fill(Fleet fleet, ServerProcess server, boolean hasTelemetry) {
         try (var client = new Client(server);
                 var rest = new AdminClient(server)) {
             long written = fleet.counts().writes();
-            fleet.addTo(client);
+            fleet.addTo(client, hasTelemetry);
             await(() -> fleet.counts().writes() >= written + fleet.size() && isInSync(fleet, rest));
         }
     }
@@ -204,7 +245,7 @@ final class FleetBench {
             String name, Fleet fleet, double value, String unit, String baseline, double against, int ratioMax) {
         double ratio = value / against;
         return new Row(
-                name,
+                prefix(fleet.size()) + name,
                 fleet.size() + " devices",
                 value,
                 unit,

@@ -5,10 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.model.Path;
+import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.Attributes;
@@ -28,18 +32,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Any number of gNMI devices with the list of the model {@code flat}, behind one port with TLS. The target in the prefix says which is meant. */
 public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
+    static final int COUNTERS = 100;
+    static final int SAMPLE_SECONDS = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Map<Integer, String>> devices = new ConcurrentHashMap<>();
     private final AtomicLong connections = new AtomicLong();
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
+
+    private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().factory());
 
     private FleetDevices() {}
 
@@ -119,6 +132,53 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         reads.incrementAndGet();
         answer.onNext(response.build());
         answer.onCompleted();
+    }
+
+    @Override
+    public void capabilities(CapabilityRequest request, StreamObserver<CapabilityResponse> answer) {
+        answer.onNext(CapabilityResponse.getDefaultInstance());
+        answer.onCompleted();
+    }
+
+    /** Reports new values of all counters at each sample, whatever was asked for. */
+    @Override
+    public StreamObserver<SubscribeRequest> subscribe(StreamObserver<SubscribeResponse> answer) {
+        var samples = new AtomicLong();
+        Future<?> sampling = sampler.scheduleAtFixedRate(
+                () -> {
+                    answer.onNext(sample(samples.incrementAndGet()));
+                    if (samples.get() == 1) {
+                        answer.onNext(SubscribeResponse.newBuilder()
+                                .setSyncResponse(true)
+                                .build());
+                    }
+                },
+                0,
+                SAMPLE_SECONDS,
+                TimeUnit.SECONDS);
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(SubscribeRequest request) {}
+
+            @Override
+            public void onError(Throwable failure) {
+                sampling.cancel(false);
+            }
+
+            @Override
+            public void onCompleted() {}
+        };
+    }
+
+    private static SubscribeResponse sample(long value) {
+        var response = SubscribeResponse.newBuilder();
+        for (int i = 0; i < COUNTERS; i++) {
+            Update.Builder update = response.getUpdateBuilder().addUpdateBuilder();
+            update.getPathBuilder().addElemBuilder().setName("counter").putKey("n", Integer.toString(i));
+            update.getPathBuilder().addElemBuilder().setName("value");
+            update.getValBuilder().setUintVal(value);
+        }
+        return response.build();
     }
 
     private Map<Integer, String> entries(String device) {
