@@ -136,6 +136,21 @@ class DriftWatchTest {
         environmentOwnsMtu = true;
 
         assertThat(compare()).isEmpty();
+
+        environmentOwnsMtu = false;
+
+        assertThat(compare()).hasSize(1);
+    }
+
+    @Test
+    void anAnswerThatWasRightForAnEarlierRevisionIsDrift() throws InterruptedException {
+        addTheDevice("report");
+        assertThat(compare()).isEmpty();
+
+        applied(TestServer.update(LEAF, "/ports/port[name=p1]/mtu", "9000"));
+        backends.getLast().configure("/ports/port[name=p1]/mtu", "1500");
+
+        assertThat(compare()).hasSize(1);
     }
 
     @Test

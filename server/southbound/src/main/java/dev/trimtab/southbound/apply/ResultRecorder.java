@@ -12,6 +12,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Records a backend's answers as the results of transactions. */
 public record ResultRecorder(BackendContext context, Backlog backlog) {
@@ -81,14 +82,12 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
         add(Stream.concat(
                 Stream.of(confirmation),
                 refusals.filter(refusal -> refusal.revision().compareTo(first) >= 0)));
-        log.atInfo()
+        boolean isApplied = own.status() == TargetResult.Status.APPLIED;
+        log.atLevel(isApplied && context.results().repeats(sent.transaction()) ? Level.DEBUG : Level.INFO)
                 .addKeyValue("target", context.id())
                 .addKeyValue("transaction", sent.transaction())
                 .addKeyValue("revision", revision.value())
-                .log(
-                        own.status() == TargetResult.Status.APPLIED
-                                ? "applied by the backend"
-                                : "accepted by the backend");
+                .log(isApplied ? "applied by the backend" : "accepted by the backend");
     }
 
     private static String joined(String one, String other) {

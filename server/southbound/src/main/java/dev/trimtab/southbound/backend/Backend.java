@@ -272,6 +272,11 @@ public interface Backend extends AutoCloseable {
      */
     List<Module> modules() throws BackendRefusedException, BackendUnavailableException;
 
+    /** Whether {@link #modules} may answer otherwise within a session. */
+    default boolean mayChangeModules() {
+        return true;
+    }
+
     /**
      * Subscribes {@code follower} to the state at and below {@code path}, at most until this session ends. Does not block, and never delays
      * {@link #set}.

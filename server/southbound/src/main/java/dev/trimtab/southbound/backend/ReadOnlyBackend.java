@@ -83,6 +83,11 @@ public final class ReadOnlyBackend implements Backend {
     }
 
     @Override
+    public boolean mayChangeModules() {
+        return device.mayChangeModules();
+    }
+
+    @Override
     public void follow(Path path, ReportListener follower) {
         device.follow(path, follower);
     }

@@ -2,9 +2,13 @@ package dev.trimtab.southbound.diff;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -33,7 +37,17 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /** Looks nodes up in a configuration whose model may not have them. */
 public final class Nodes {
+    /** A new tree of yangtools derives its rules from the schema again, which costs more than a small change. */
+    private static final LoadingCache<LoadedModel, DataTreeSnapshot> EMPTY_TREES = CacheBuilder.newBuilder()
+            .weakKeys()
+            .weakValues()
+            .build(CacheLoader.from(model -> model.newOperationalTree().takeSnapshot()));
+
     private Nodes() {}
+
+    public static DataTreeSnapshot emptyTree(LoadedModel model) {
+        return EMPTY_TREES.getUnchecked(model);
+    }
 
     /** The node at {@code path}; of a list as a whole the entries; nothing where the model has no such node. */
     public static List<Match> at(TargetSnapshot snapshot, Path path) {
@@ -50,6 +64,16 @@ public final class Nodes {
     /** The children of a container or list entry, of lists the entries. */
     public static List<Match> below(TargetSnapshot snapshot, Instance at) {
         return at(snapshot, at.path().child(PathElement.ANY));
+    }
+
+    /** The nodes at the top of a configuration, with each list as one. */
+    public static List<Match> tops(TargetSnapshot snapshot) {
+        try {
+            return PathResolver.expand(
+                    snapshot.model(), Path.ROOT.child(PathElement.ANY), snapshot.root(), Existence.STORED, true);
+        } catch (FailureException _) { // a model without nodes
+            return List.of();
+        }
     }
 
     /** Whether a node has a value, and no children. */
@@ -236,12 +260,7 @@ public final class Nodes {
     /** A configuration of the same target and model that has nothing. */
     public static TargetSnapshot empty(TargetSnapshot like) {
         return new TargetSnapshot(
-                like.target(),
-                like.served(),
-                Revision.NONE,
-                0,
-                Instant.EPOCH,
-                like.model().newOperationalTree().takeSnapshot());
+                like.target(), like.served(), Revision.NONE, 0, Instant.EPOCH, emptyTree(like.model()));
     }
 
     /** As {@link #edited}, for edits whose parents may be missing. */

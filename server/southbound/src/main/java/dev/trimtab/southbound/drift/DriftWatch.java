@@ -25,6 +25,7 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.observe.Revocation;
@@ -76,6 +77,7 @@ public final class DriftWatch implements Controller {
     private final Policy policy;
     private final Duration interval;
     private final Drivers drivers;
+    private final LastComparison lastComparison = new LastComparison();
     private volatile Checked last;
     private volatile Coverage coverage = Coverage.NONE;
     private volatile Set<Path> notImported = Set.of();
@@ -314,14 +316,15 @@ public final class DriftWatch implements Controller {
         long doubts = context.report().doubts();
         Observed observed = Observed.of(() -> {
             forgetRemovedEntries(given);
-            return drivers.get().observe(given, false);
+            return drivers.get().check(given, lastComparison);
         });
         if (!context.sent().snapshots().equals(sent) || hold.isOn()) {
             return skip(CHANGING, SOON);
         }
         return switch (observed) {
             case Observed.Compared compared -> {
-                coverage = Coverage.of(given, compared, context.connection().exclusive());
+                coverage = lastComparison.coverage(
+                        given, compared, context.connection().exclusive());
                 Drift drift = show(compared, doubts, _ -> true);
                 boolean mayRepairItself = policy == Policy.CORRECT
                         && !drift.unfit().isEmpty()

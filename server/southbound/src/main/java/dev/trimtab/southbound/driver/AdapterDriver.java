@@ -112,7 +112,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private Observed accepted(TargetSnapshot configuration) {
         return DeviceComparison.of(
-                context, configuration, backend, new DeviceReads(backend), DeviceComparison.Scope.OURS);
+                context, configuration, backend, new DeviceReads(backend), DeviceComparison.Scope.OURS, null);
     }
 
     /** An adapter in a process of its own can at least tell what it has accepted. */

@@ -22,6 +22,7 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.observe.DeviceAccounts;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.Revocation;
@@ -91,6 +92,11 @@ final class DeviceDriver implements Driver {
     @Override
     public Observed observe(TargetSnapshot configuration, boolean isUnsent) {
         return planner.observe(configuration, isUnsent, new DeviceReads(backend));
+    }
+
+    @Override
+    public Observed check(TargetSnapshot configuration, LastComparison last) {
+        return planner.check(configuration, last);
     }
 
     @Override

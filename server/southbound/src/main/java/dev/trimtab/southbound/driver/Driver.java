@@ -6,6 +6,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Goal;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first four methods write nothing, and any thread may
+ * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first five methods write nothing, and any thread may
  * call them. The others belong to the reconciler. Source: ADR 130.
  */
 public interface Driver {
@@ -26,6 +27,11 @@ public interface Driver {
      * @param isUnsent whether the backend may never have got the configuration, as when it is held. It is then read whole
      */
     Observed observe(TargetSnapshot configuration, boolean isUnsent);
+
+    /** As {@link #observe} for a drift check. The backend is always read, and the last result may stand for the same answer. */
+    default Observed check(TargetSnapshot configuration, LastComparison last) {
+        return observe(configuration, false);
+    }
 
     /** What an import would make of a configuration. */
     DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;

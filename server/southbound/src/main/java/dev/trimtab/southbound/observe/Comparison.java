@@ -24,8 +24,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /**
  * Compares what a device shows with a configuration, using the model. Another notation of a value, an omitted default and an insignificant
@@ -89,9 +91,22 @@ public final class Comparison {
             }
         } else if (theirs.isEmpty() && Nodes.isEntity(at)) {
             add(ours, theirs);
+        } else if (UserOrder.isSame(ours.node(), theirs.orElse(null))) {
+            kept += values(ours.node());
         } else {
             Nodes.below(given, at).forEach(this::compare);
         }
+    }
+
+    private static long values(NormalizedNode node) {
+        if (!(node instanceof NormalizedNodeContainer<?> parent) || node instanceof LeafSetNode<?>) {
+            return 1;
+        }
+        long count = 0;
+        for (NormalizedNode child : parent.body()) {
+            count += values(child);
+        }
+        return count;
     }
 
     private boolean isSameXPath(Match ours, NormalizedNode theirs) {

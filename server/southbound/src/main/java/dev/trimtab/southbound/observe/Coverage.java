@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.observe;
 
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -31,8 +30,7 @@ public record Coverage(Set<Path> read, Set<Path> gaps) {
                 given.model(),
                 isWhole
                         ? Stream.of(Path.ROOT)
-                        : Nodes.below(given, Instance.root(given.model())).stream()
-                                .map(top -> top.instance().path()),
+                        : Nodes.tops(given).stream().map(top -> top.instance().path()),
                 Stream.concat(
                         Stream.concat(found.differences(), found.others().stream())
                                 .map(Edit::path),

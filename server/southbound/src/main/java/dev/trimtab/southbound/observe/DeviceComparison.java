@@ -5,7 +5,6 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -26,10 +25,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a device, and tells drift from what the device itself has made of its configuration and from what others may add. */
 public final class DeviceComparison {
@@ -40,6 +41,9 @@ public final class DeviceComparison {
     private final List<Edit> edits = new ArrayList<>();
     private final List<Edit> additions = new ArrayList<>();
     private final List<Path> unknown = new ArrayList<>();
+
+    /** False if the environment, the device's habits or a further read may have had a part in the result. */
+    private boolean isRepeatable;
 
     private DeviceComparison(BackendContext context, TargetSnapshot given, PresentTree present) {
         this.given = given;
@@ -57,13 +61,24 @@ public final class DeviceComparison {
         EXCLUSIVE
     }
 
+    /** @param last null unless this is a drift check */
     public static Observed of(
-            BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) {
-        return Observed.of(() -> compare(context, given, backend, device, scope));
+            BackendContext context,
+            TargetSnapshot given,
+            Backend backend,
+            DeviceReads device,
+            Scope scope,
+            @Nullable LastComparison last) {
+        return Observed.of(() -> compare(context, given, backend, device, scope, last));
     }
 
     private static Observed compare(
-            BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope)
+            BackendContext context,
+            TargetSnapshot given,
+            Backend backend,
+            DeviceReads device,
+            Scope scope,
+            @Nullable LastComparison last)
             throws BackendRefusedException, BackendUnavailableException {
         List<TargetSnapshot> late = context.lateSets().remembered().stream()
                 .filter(one -> one.model().equals(given.model()))
@@ -71,65 +86,94 @@ public final class DeviceComparison {
         List<Path> deleted = context.records().deletions().paths();
         List<TargetSnapshot> ours =
                 Stream.concat(Stream.of(given), late.stream()).toList();
-        if (Nodes.below(given, Instance.root(given.model())).isEmpty()
-                && Observation.modules(backend).isEmpty()) {
+        if (Nodes.tops(given).isEmpty() && Observation.modules(backend).isEmpty()) {
             backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
-        PresentTree present = scope == Scope.OURS ? device.all(ours, deleted, given) : device.whole(given);
+        List<Backend.Reading> answer =
+                scope == Scope.OURS ? device.readAll(ours, deleted, given) : device.read(Path.ROOT);
+        Claims claims = context.claimsOn(given);
+        LastComparison.Inputs inputs = null;
+        if (last != null && late.isEmpty()) {
+            inputs = new LastComparison.Inputs(
+                    LastComparison.digest(answer),
+                    backend.session(),
+                    context.memory().version(),
+                    deleted,
+                    given.model().root().marks());
+            Optional<Observed.Compared> same = last.find(given, claims, inputs);
+            if (same.isPresent()) {
+                return same.get();
+            }
+        }
+        PresentTree present = device.decode(given.model(), answer, given.root());
         if (!present.isUnderstood()) {
             return new Observed.Unknown(
                     Cause.NOT_UNDERSTOOD,
                     "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
         }
-        Claims claims = context.claimsOn(given);
         var check = new DeviceComparison(context, given, present);
+        Observed.Compared result = check.result(context, backend, scope, claims, ours, deleted);
+        if (last != null && inputs != null && check.isRepeatable) {
+            last.keep(given, claims, inputs, result, scope == Scope.EXCLUSIVE);
+        }
+        return result;
+    }
+
+    /** @param ours the given configuration, and then those of late Sets */
+    private Observed.Compared result(
+            BackendContext context,
+            Backend backend,
+            Scope scope,
+            Claims claims,
+            List<TargetSnapshot> ours,
+            List<Path> deleted)
+            throws BackendRefusedException, BackendUnavailableException {
         var comparison = new Comparison(
                 given,
                 present,
                 list -> LeafListValues.isShared(list, claims)
-                        && !check.settings.isStrict(list.instance().path()));
+                        && !settings.isStrict(list.instance().path()));
         comparison.add(Path.ROOT);
-        comparison.differences().forEach(check::addDifference);
+        comparison.differences().forEach(this::addDifference);
         claims.lists().stream()
                 .map(claim -> claim.node().path())
                 .distinct()
                 .flatMap(list -> new OwnedList(given.model(), list, present, backend.readsExactly())
                         .deletes(member -> claims.winner(member) != null).stream())
                 .filter(other -> Nodes.at(given, other.path()).isEmpty())
-                .forEach(check.edits::add);
+                .forEach(edits::add);
         List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given);
-        check.edits.addAll(kept);
-        var additions = new Additions(given.model(), ours, present, backend.readsExactly());
-        Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
-        List<Edit.Delete> others = additions.ofOthersAnywhere(check.memory);
-        var hashed = new HashedLeaves(backend.habits(), check.settings);
+        edits.addAll(kept);
+        var extra = new Additions(given.model(), ours, present, backend.readsExactly());
+        Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : addReturned(deleted, extra);
+        List<Edit.Delete> others = extra.ofOthersAnywhere(memory);
+        var hashed = new HashedLeaves(backend.habits(), settings);
         if (scope == Scope.EXCLUSIVE) {
             // No import can take a masked password.
-            check.addAdditions(
-                    others, added -> check.settings.isStrict(added.path()) || !check.isMasked(added, hashed));
+            addAdditions(others, added -> settings.isStrict(added.path()) || !isMasked(added, hashed));
         } else {
-            check.addAdditions(
-                    additions.ofOthers(Path.ROOT, check.memory), added -> check.settings.isStrict(added.path()));
+            addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path()));
         }
-        Set<Path> leftovers = check.addLeftovers(comparison, late);
-        leftovers.addAll(check.withoutPasswords(hashed));
-        check.forgetShown();
-        check.edits.removeIf(context::isEnvironment);
+        Set<Path> leftovers = addLeftovers(comparison, ours.subList(1, ours.size()));
+        leftovers.addAll(withoutPasswords(hashed));
+        forgetShown();
+        isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
+        edits.removeIf(context::isEnvironment);
         return new Observed.Compared(
-                check.edits,
+                edits,
                 List.of(),
                 leftovers,
-                check.additions,
-                check.unknown,
+                additions,
+                unknown,
                 kept.stream().map(Edit::path).collect(Collectors.toSet()),
                 returned,
-                check.orders(),
-                comparison.losesMost(check.edits),
+                orders(),
+                comparison.losesMost(edits),
                 others,
-                check.unknown.isEmpty()
-                        && !check.hidesPassword()
+                unknown.isEmpty()
+                        && !hidesPassword()
                         && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()),
-                check.deactivated());
+                deactivated());
     }
 
     private String deactivated() {

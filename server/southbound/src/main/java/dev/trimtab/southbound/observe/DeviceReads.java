@@ -150,11 +150,11 @@ public final class DeviceReads {
     /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size. */
     public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return all(configurations, List.of(), intended);
+        return decode(intended.model(), readAll(configurations, List.of(), intended), intended.root());
     }
 
-    /** The same, and in the top nodes of some paths. */
-    PresentTree all(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
+    /** The same before it is decoded, and in the top nodes of some paths. */
+    List<Reading> readAll(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<Reading> readings = new ArrayList<>();
         Stream<Path> ours = configurations.stream()
@@ -168,7 +168,7 @@ public final class DeviceReads {
         for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
             readings.addAll(read(top));
         }
-        return decode(intended.model(), readings, intended.root());
+        return readings;
     }
 
     /** All that the device has configured, in one request. */
@@ -178,7 +178,7 @@ public final class DeviceReads {
 
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
     private static Stream<Path> tops(TargetSnapshot configuration) {
-        List<Match> top = Nodes.below(configuration, Instance.root(configuration.model()));
+        List<Match> top = Nodes.tops(configuration);
         return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)
                 ? top.stream().map(one -> one.instance().path())
                 : Stream.of(Path.ROOT);
@@ -228,7 +228,7 @@ public final class DeviceReads {
         }
     }
 
-    private List<Reading> read(Path path) throws BackendRefusedException, BackendUnavailableException {
+    List<Reading> read(Path path) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> answer = answers.get(path);
         if (answer == null) {
             answer = backend.read(path);

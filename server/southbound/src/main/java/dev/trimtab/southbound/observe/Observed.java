@@ -52,6 +52,22 @@ public sealed interface Observed {
             return Stream.concat(edits.stream(), unfit.stream());
         }
 
+        Compared withoutOthers() {
+            return new Compared(
+                    List.copyOf(edits),
+                    unfit,
+                    Set.copyOf(leftovers),
+                    List.copyOf(additions),
+                    List.copyOf(unknown),
+                    Set.copyOf(kept),
+                    Set.copyOf(returned),
+                    Map.copyOf(orders),
+                    hasLostMost,
+                    List.of(),
+                    isConclusive,
+                    remark);
+        }
+
         /** The differences that a correction overwrites. */
         public List<Edit> correctable(boolean isRequested) {
             return differences()

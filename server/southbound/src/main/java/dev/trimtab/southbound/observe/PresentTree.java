@@ -72,7 +72,7 @@ public final class PresentTree {
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */
     public static PresentTree of(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
-        var draft = new TreeDraft(model.newOperationalTree().takeSnapshot().newModification());
+        var draft = new TreeDraft(Nodes.emptyTree(model).newModification());
         List<Violation> foreign = new ArrayList<>();
         for (Reading reading : readings) {
             try {

@@ -6,7 +6,6 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.diff.Nodes;
@@ -38,13 +37,11 @@ record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> plac
                         && !edit.path().hasWildcard()
                         && !isRendered.test(edit.path()))
                 .toList();
-        TargetSnapshot parents = Nodes.changed(
-                Nodes.empty(like),
-                draft -> edits.forEach(
-                        edit -> TreeEdits.createParents(draft, model, PathResolver.logged(model, edit.path()))));
+        EditedTrees trees = EditedTrees.of(model, edits);
+        TargetSnapshot empty = Nodes.empty(like);
         return new ChangedNodes(
-                Nodes.written(parents, TreeEdits.reverse(edits)),
-                Nodes.written(parents, edits),
+                Nodes.with(empty, trees.before()),
+                Nodes.with(empty, trees.after()),
                 edits.stream().map(Edit::path).toList(),
                 isRendered);
     }

@@ -15,6 +15,7 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceComparison.Scope;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.records.BackendContext;
@@ -22,18 +23,30 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the changes of a device, for delivery and for previews. Reads the device, and writes nothing. */
 public record DevicePlanner(BackendContext context, Backend backend, long term) {
     /** Compares the device with a configuration, and with the imports that have followed it: those count as delivered. */
     public Observed observe(TargetSnapshot configuration, boolean isWhole, DeviceReads reads) {
+        return observe(configuration, isWhole, reads, null);
+    }
+
+    /** The same for a drift check. */
+    public Observed check(TargetSnapshot configuration, LastComparison last) {
+        return observe(configuration, false, new DeviceReads(backend), last);
+    }
+
+    private Observed observe(
+            TargetSnapshot configuration, boolean isWhole, DeviceReads reads, @Nullable LastComparison last) {
         Scope shared = isWhole ? Scope.WHOLE : Scope.OURS;
         return DeviceComparison.of(
                 context,
                 context.withImports(configuration),
                 backend,
                 reads,
-                context.connection().exclusive() ? Scope.EXCLUSIVE : shared);
+                context.connection().exclusive() ? Scope.EXCLUSIVE : shared,
+                last);
     }
 
     /**

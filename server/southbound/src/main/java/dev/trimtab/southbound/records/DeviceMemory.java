@@ -45,6 +45,8 @@ public final class DeviceMemory {
     /** By the text of their paths, so that those below a place are a range. */
     private final NavigableMap<String, Fact> facts = new TreeMap<>();
 
+    private long version;
+
     /** The names are stored. */
     public enum Kind {
         /** The device shows our value in another form, such as a hash, or never shows it. */
@@ -74,6 +76,11 @@ public final class DeviceMemory {
         table.rows(backend + "#").stream()
                 .map(Table.Row::value)
                 .forEach(fact -> facts.put(fact.path().toString(), fact));
+    }
+
+    /** Grows with each change of a fact. */
+    public synchronized long version() {
+        return version;
     }
 
     /** Whether the device shows at a path what it showed right after a change. */
@@ -118,6 +125,7 @@ public final class DeviceMemory {
         wanted.forEach((path, fact) -> {
             String text = path.toString();
             if (!fact.equals(Optional.ofNullable(facts.get(text)))) {
+                version++;
                 facts.compute(text, (_, _) -> fact.orElse(null));
                 String id = backend + "#" + digest(text);
                 changes.add(table.change(id, table.find(id), fact));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ import org.slf4j.LoggerFactory;
 public final class Results implements Controller {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
+
+    /** A caller reads all results of its transaction each time, so it looks less often while hundreds are missing. */
+    private static final Duration PAUSE_PER_HUNDRED = Duration.ofMillis(10);
+
+    private static final Duration PAUSE_MAX = Duration.ofMillis(250);
     public static final String NO_STORE = "the store does not answer, or this node does not lead the cluster";
 
     private final ResultStore store;
@@ -41,6 +47,7 @@ public final class Results implements Controller {
     /** Taken from the queue, and not recorded yet. */
     private final List<List<TargetResult>> batch = new ArrayList<>();
 
+    private final AtomicLong lastApplied = new AtomicLong();
     private volatile boolean closed;
 
     public Results(ResultStore store, Outcomes outcomes) {
@@ -85,11 +92,22 @@ public final class Results implements Controller {
                 if (results.size() == revisions.size() || nanos <= 0 || closed) {
                     return results;
                 }
+                long pause = Math.min(
+                        PAUSE_MAX.toNanos(), PAUSE_PER_HUNDRED.toNanos() * ((revisions.size() - results.size()) / 100));
+                long leftAfterPause = Math.max(0, nanos - pause);
                 nanos = recorded.awaitNanos(nanos);
+                while (nanos > leftAfterPause && !closed) {
+                    nanos = leftAfterPause + recorded.awaitNanos(nanos - leftAfterPause);
+                }
             }
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Notes that a backend has applied a transaction. True if the backend before it applied the same one. */
+    public boolean repeats(long transaction) {
+        return lastApplied.getAndSet(transaction) == transaction;
     }
 
     /** A deposed leader sends nothing. Fails as the store does. */

@@ -93,7 +93,9 @@ public final class Observation {
             while (backend.session() == now && !identify(backend, now)) {
                 Thread.sleep(RETRIES.after(++failures));
             }
-            followModules(backend, now);
+            if (backend.mayChangeModules()) {
+                followModules(backend, now);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

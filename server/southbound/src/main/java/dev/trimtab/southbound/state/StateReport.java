@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
@@ -44,6 +45,7 @@ public final class StateReport {
     private final Path state;
     private final UnaryOperator<String> masked;
     private boolean ended;
+    private @Nullable Revision intended;
     private volatile boolean connected;
     private volatile Instant differed = Instant.MIN;
     /** The backend's own state of synchronization. */
@@ -108,8 +110,11 @@ public final class StateReport {
         ended = true;
     }
 
-    public void intended(Revision revision) {
-        put(leaf("intended-revision", revision.toString()));
+    public synchronized void intended(Revision revision) {
+        if (!revision.equals(intended)) {
+            intended = revision;
+            put(leaf("intended-revision", revision.toString()));
+        }
     }
 
     /**

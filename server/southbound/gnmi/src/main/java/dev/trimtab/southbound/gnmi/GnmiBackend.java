@@ -348,6 +348,11 @@ final class GnmiBackend implements Backend {
         return known.modules();
     }
 
+    @Override
+    public boolean mayChangeModules() {
+        return false;
+    }
+
     private List<Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
         try {
             CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel())

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import dev.trimtab.connections.Later;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -24,6 +25,7 @@ final class Heartbeat {
     private static void beat(ManagedChannel channel, Duration pause) {
         if (channel.getState(false) == ConnectivityState.READY) {
             var _ = HealthGrpc.newFutureStub(channel)
+                    .withExecutor(MoreExecutors.directExecutor()) // nobody reads the answer
                     .withDeadlineAfter(pause.toMillis(), TimeUnit.MILLISECONDS)
                     .check(HealthCheckRequest.getDefaultInstance());
         }
