@@ -4,6 +4,10 @@ import com.google.common.base.Preconditions;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,20 +142,20 @@ final class AlarmBench {
                         .body()
                         .path("total")
                         .asInt()
-                == count);
+                >= count);
     }
 
     /** Until all requests of the page are answered: the first time after a start, and later. No browser draws it. */
     private void firstPage(Consumer<Row> show) {
-        try (ServerProcess server = Processes.server(folder.resolve("first-page"));
+        try (var closedPort = new Socket();
+                ServerProcess server = Processes.server(folder.resolve("first-page"));
                 var client = new Client(server);
                 var rest = new Clients(server);
                 var portal = new AdminClient(server)) {
-            addTargets(client, i -> i < ON_FIRST_PAGE ? ",\"description\":\"faulty\"" : "");
-            client.set(
-                    "system",
-                    "/system/alarms/rule[name=faulty]",
-                    "{\"model\":\"system\",\"path\":\"/system/targets/target/description\",\"equals\":\"faulty\"}");
+            closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+            String unreachable =
+                    ",\"connection\":{\"address\":\"127.0.0.1\",\"port\":" + closedPort.getLocalPort() + "}";
+            addTargets(client, i -> i < ON_FIRST_PAGE ? unreachable : "");
             awaitAlarms(rest, ON_FIRST_PAGE);
             String workload = STANDING + " targets, " + ON_FIRST_PAGE + " alarms";
             long start = System.nanoTime();
@@ -160,6 +164,8 @@ final class AlarmBench {
                     "alarm.first-page.cold", workload, FleetBench.secondsSince(start), "s", null, 2));
             show.accept(TelemetryBench.row(
                     "alarm.first-page", workload, FleetBench.medianSeconds(_ -> openFirstPage(portal)), "s", null, 2));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
