@@ -72,6 +72,9 @@ public final class PresentTree {
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */
     public static PresentTree of(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
+        if (readings.isEmpty()) {
+            return new PresentTree(Nodes.emptyTree(model), List.of());
+        }
         var draft = new TreeDraft(Nodes.emptyTree(model).newModification());
         List<Violation> foreign = new ArrayList<>();
         for (Reading reading : readings) {

@@ -20,7 +20,6 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
 import java.time.InstantSource;
@@ -119,13 +118,21 @@ final class Reported implements ReportListener {
             Decoded decoded = FittingReader.read(model, reading.path(), reading.value());
             if (decoded.node() != null) {
                 Instance at = PathResolver.resolve(model, reading.path());
+                if (isStateLeaf(at)) {
+                    putLeaf(now, at, decoded.node());
+                    return;
+                }
                 Set<Path> keyless = new LinkedHashSet<>();
                 Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
                     Path list = keylessAbove(path, schema);
                     if (list != null) {
                         keyless.add(list);
                     } else if (!schema.config()) {
-                        putLeaf(now, CanonicalPaths.of(model, path, null), value);
+                        Path leaf = CanonicalPaths.of(model, path, null);
+                        putLeaf(
+                                now,
+                                PathResolver.resolve(model, leaf),
+                                FittingReader.read(model, leaf, value).node());
                     }
                 });
                 for (Path list : keyless) {
@@ -163,14 +170,17 @@ final class Reported implements ReportListener {
         }
     }
 
-    private void putLeaf(TreeDraft now, Path path, Value value) {
-        Instance leaf = PathResolver.resolve(model, path);
-        if (now.read(leaf.id()).isEmpty() && !makeRoom(1)) {
-            return;
-        }
-        Decoded decoded = FittingReader.read(model, path, value);
-        if (decoded.node() != null) {
-            TreeEdits.put(now, model, leaf, decoded.node());
+    /** Most updates are of one leaf with a canonical path, and need not be taken apart. */
+    private boolean isStateLeaf(Instance at) {
+        return at.schema().kind() == SchemaNode.Kind.LEAF
+                && !at.schema().config()
+                && keylessAbove(at.path(), at.schema()) == null
+                && CanonicalPaths.of(model, at.path(), null).equals(at.path());
+    }
+
+    private void putLeaf(TreeDraft now, Instance leaf, @Nullable NormalizedNode value) {
+        if (value != null && (now.read(leaf.id()).isPresent() || makeRoom(1))) {
+            TreeEdits.put(now, model, leaf, value);
         }
     }
 

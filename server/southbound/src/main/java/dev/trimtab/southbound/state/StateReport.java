@@ -85,6 +85,7 @@ public final class StateReport {
     }
 
     public synchronized void term(long term) {
+        intended = null;
         put(leaf("term", Long.toString(term)), leaf("connection", "connecting"), sync("pending"));
     }
 

@@ -3,10 +3,13 @@ package dev.trimtab.southbound.state;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
@@ -62,9 +65,23 @@ public final class StateReports implements Controller {
         }
     }
 
+    /** A batch is shown in one step, so nobody sees a value that it replaces. */
+    private static List<Edit> withoutOverwritten(List<List<Edit>> batch) {
+        Set<Path> putLater = new HashSet<>();
+        List<Edit> edits = new ArrayList<>();
+        for (List<Edit> report : batch.reversed()) {
+            for (Edit edit : report.reversed()) {
+                if (edit instanceof Edit.Delete || putLater.add(edit.path())) {
+                    edits.add(edit);
+                }
+            }
+        }
+        return edits.reversed();
+    }
+
     private void show(List<List<Edit>> batch) {
         try {
-            targets.report(TargetId.SYSTEM, batch.stream().flatMap(List::stream).toList(), clock.instant());
+            targets.report(TargetId.SYSTEM, withoutOverwritten(batch), clock.instant());
         } catch (RuntimeException e) {
             if (batch.size() > 1) {
                 batch.forEach(one -> show(List.of(one))); // one that is wrong keeps no other from being shown
