@@ -130,8 +130,8 @@ final class FleetBench {
                 var rest = new AdminClient(server)) {
             fill(fleet, server, true);
             IntStream.range(0, fleet.size())
-                    .mapToObj(i ->
-                            "/api/v1/targets/d%d/data/counter/%d?content=state".formatted(i, FleetDevices.COUNTERS - 1))
+                    .mapToObj(i -> "/api/v1/targets/d%d/data?content=state&path=/counter%%5Bn=%d%%5D"
+                            .formatted(i, FleetDevices.COUNTERS - 1))
                     .forEach(
                             counter -> await(() -> rest.send("GET", counter, "").contains("value\":")));
             var _ = idlePercent(server);
