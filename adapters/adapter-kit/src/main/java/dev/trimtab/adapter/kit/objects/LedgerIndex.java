@@ -5,16 +5,15 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A ledger's entries, indexed by system and by identifier, and the keys that are not saved yet. Only {@link #entries} is thread-safe. */
 final class LedgerIndex {
-    final NavigableMap<ObjectKey, LedgerEntry> entries;
+    final Map<ObjectKey, LedgerEntry> entries;
     final Map<URI, SystemEntries> systems = new HashMap<>();
     Set<ObjectKey> unsaved = new HashSet<>();
     private final Map<Identifier, ObjectKey> identified = new HashMap<>();
@@ -26,7 +25,7 @@ final class LedgerIndex {
     }
 
     LedgerIndex(Map<ObjectKey, LedgerEntry> stored) {
-        entries = new ConcurrentSkipListMap<>(stored);
+        entries = new ConcurrentHashMap<>(stored);
         entries.forEach(this::index);
     }
 
@@ -47,7 +46,11 @@ final class LedgerIndex {
         }
         unsaved.add(key);
         if (before != null) {
-            index(before.system()).remove(key);
+            if (after == null
+                    || after.isGone() != before.isGone()
+                    || !after.system().equals(before.system())) {
+                index(before.system()).remove(key);
+            }
             if (before.identifier() != null) {
                 identified.remove(new Identifier(key, before.identifier()), key);
             }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ final class Ledgers {
     private final Function<TargetId, LedgerStore> stores;
     private final InstantSource clock;
     private final Map<TargetId, Ledger> ledgers = new ConcurrentSkipListMap<>();
-    private final NavigableMap<ObjectKey, TargetId> owners = new ConcurrentSkipListMap<>();
+    private final ObjectOwners owners = new ObjectOwners();
     private final Map<ObjectKey, LedgerEntry> unverified = new ConcurrentHashMap<>();
 
     private Ledgers(List<TargetId> targets, Function<TargetId, LedgerStore> stores, InstantSource clock)
@@ -158,8 +157,9 @@ final class Ledgers {
 
             @Override
             public List<JsonNode> sentByOthers(ObjectKind kind, URI endpoint) {
-                return owners(kind, endpoint)
+                return owners.at(kind, endpoint)
                         .filter(owner -> !owner.getValue().equals(target))
+                        .sorted(Map.Entry.comparingByKey())
                         .flatMap(owner -> Stream.of(
                                 of(owner.getValue()).settledBody(owner.getKey()),
                                 of(owner.getValue()).accepted(owner.getKey())))
@@ -178,18 +178,12 @@ final class Ledgers {
     /** What an endpoint has accepted of one kind from some targets, by name. */
     Map<String, JsonNode> settled(ObjectKind kind, URI endpoint, Predicate<TargetId> targets) {
         Map<String, JsonNode> bodies = new TreeMap<>();
-        owners(kind, endpoint)
+        owners.at(kind, endpoint)
                 .filter(owner -> targets.test(owner.getValue()))
                 .forEach(owner -> of(owner.getValue())
                         .settledBody(owner.getKey())
                         .ifPresent(body -> bodies.put(owner.getKey().name(), body)));
         return bodies;
-    }
-
-    private Stream<Map.Entry<ObjectKey, TargetId>> owners(ObjectKind kind, URI endpoint) {
-        return owners.tailMap(new ObjectKey(kind, endpoint, ""), true).entrySet().stream()
-                .takeWhile(owner -> owner.getKey().kind().equals(kind)
-                        && owner.getKey().endpoint().equals(endpoint));
     }
 
     private void refuseOwned(ObjectKey key, TargetId owner) throws BackendException {

@@ -15,13 +15,20 @@ final class SystemEntries {
     private final Set<ObjectKey> undone = new HashSet<>();
     private @Nullable List<WantedObject> baseline;
 
+    /** Adds an entry, or updates one that is as present or as gone as it was. */
     void add(ObjectKey key, LedgerEntry entry) {
-        (entry.isGone() ? gone : present).add(key);
-        if (!entry.isSteady()) {
-            unsteady.add(key);
+        if (!unsteady.contains(key)) { // otherwise it is present already
+            (entry.isGone() ? gone : present).add(key);
         }
-        if (entry.isUndone()) {
-            undone.add(key);
+        mark(unsteady, key, !entry.isSteady());
+        mark(undone, key, entry.isUndone());
+    }
+
+    private static void mark(Set<ObjectKey> marked, ObjectKey key, boolean isMarked) {
+        if (isMarked) {
+            marked.add(key);
+        } else {
+            marked.remove(key);
         }
     }
 
