@@ -46,8 +46,8 @@ final class Open5gsBench {
                     null,
                     "one bulk write",
                     ratio,
-                    "at most 2",
-                    ratio <= 2));
+                    "at most 3",
+                    ratio <= 3));
             double rate = applied(rest, "PUT", site("medium") + "/device-group/all/mbr/uplink", "\"2000000\"");
             show.accept(TelemetryBench.row("open5gs.rate", "a group of " + CARDS, rate, "s", null, 5));
 

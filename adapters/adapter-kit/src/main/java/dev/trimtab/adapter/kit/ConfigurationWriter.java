@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.internal.Positions;
+import dev.trimtab.adapter.kit.internal.Splice;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -50,12 +51,14 @@ final class ConfigurationWriter {
 
     /**
      * @param entries of a list, in the order of its JSON
+     * @param values the JSON of these entries
      * @param inner the long lists in these entries, by the names of the entry and of the list
      */
     private record Written(
             NormalizedNode node,
             JsonNode json,
             List<NormalizedNode> entries,
+            List<JsonNode> values,
             Map<PathArgument, Map<PathArgument, Written>> inner) {}
 
     ConfigurationWriter(ServedModel served) {
@@ -105,6 +108,7 @@ final class ConfigurationWriter {
                         match.node(),
                         schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence),
                         List.of(),
+                        List.of(),
                         Map.of());
         written.put(schema, now);
         return now.json;
@@ -119,23 +123,29 @@ final class ConfigurationWriter {
         inner.keySet().removeIf(name -> list.childByArg((NodeIdentifierWithPredicates) name) == null);
         SchemaNode schema = at.schema();
         List<NormalizedNode> entries = new ArrayList<>(list.body());
-        ArrayNode json =
-                schema.orderedByUser() ? new UserOrderedList() : JsonNodeFactory.instance.arrayNode(entries.size());
-        var positions = new Positions<NormalizedNode>(before == null ? List.of() : before.entries);
-        for (NormalizedNode entry : entries) {
+        List<NormalizedNode> oldEntries = before == null ? List.of() : before.entries;
+        List<JsonNode> oldValues = before == null ? List.of() : before.values;
+        Splice splice = Splice.between(oldEntries, entries);
+        var positions = new Positions<>(splice.middle(oldEntries));
+        List<JsonNode> middle = new ArrayList<>();
+        for (NormalizedNode entry : splice.middle(entries)) {
             int position = positions.of(entry);
-            if (before != null && position >= 0) {
-                json.add(before.json.get(position));
+            if (position >= 0) {
+                middle.add(oldValues.get(splice.head() + position));
             } else {
                 var name = ((MapEntryNode) entry).name();
                 var instance = new Instance(
                         at.path().parent().child(PathExpansion.element(schema, name)),
                         schema,
                         at.id().node(name));
-                json.add(entry(instance, (MapEntryNode) entry, inner, existence));
+                middle.add(entry(instance, (MapEntryNode) entry, inner, existence));
             }
         }
-        return new Written(list, json, entries, inner);
+        List<JsonNode> values = splice.replace(oldValues, middle);
+        ArrayNode json = schema.orderedByUser()
+                ? new UserOrderedList().addAll(values)
+                : new ArrayNode(JsonNodeFactory.instance, values);
+        return new Written(list, json, entries, values, inner);
     }
 
     /** Writes the {@link #stub} of an entry, which keeps the order of its members, and then puts the long lists in. */

@@ -2,8 +2,10 @@ package dev.trimtab.adapter.open5gs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.EntryTranslation;
 import dev.trimtab.adapter.kit.objects.Omissions;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.Translations;
@@ -13,9 +15,12 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Makes a subscriber of each SIM card whose device is in a group of a slice. */
@@ -67,31 +72,43 @@ final class Open5gsTranslation implements Translation {
         }
         Unsupported.mark(configuration, site, adapters);
         Map<String, Service> groups = Service.byGroup(configuration, site, core, wanted::refuse);
-        Map<String, List<Service>> devices = byDevice(site, groups);
-        Map<String, List<Service>> cards = byCard(site.unaccounted(), devices);
-        wanted.addEach(
-                site,
-                "device",
-                "device-id",
-                device -> new DeviceAccounting(devices.getOrDefault(device.key("device-id"), List.of())));
-        wanted.addEach(
+        addDevicesAndCards(site, groups, wanted);
+    }
+
+    /** Groups, devices and cards are joined only if the kit asks, which it does not for a change inside a card. */
+    private static void addDevicesAndCards(ConfigNode site, Map<String, Service> groups, Wanted wanted) {
+        ConfigNode plain = site.unaccounted();
+        JsonNode members = plain.subtree("device-group");
+        Supplier<Map<String, List<Service>>> devices = Suppliers.memoize(() -> byDevice(members, groups));
+        Supplier<Map<String, List<Service>>> cards = Suppliers.memoize(() -> byCard(plain, devices.get()));
+        wanted.addEachByKey(
+                site, "device", "device-id", List.of(groups, members), shared(devices, DeviceAccounting::new));
+        wanted.addEachByKey(
                 site,
                 "sim-card",
                 "sim-id",
-                card -> new CardTranslation(cards.getOrDefault(card.key("sim-id"), List.of())));
+                List.of(groups, members, plain.subtree("device")),
+                shared(cards, CardTranslation::new));
     }
 
-    private static Map<String, List<Service>> byDevice(ConfigNode site, Map<String, Service> groups) {
+    /** The members of a group share one translation. */
+    private static Function<String, EntryTranslation> shared(
+            Supplier<Map<String, List<Service>>> services, Function<List<Service>, EntryTranslation> translation) {
+        var made = new IdentityHashMap<List<Service>, EntryTranslation>();
+        return key -> made.computeIfAbsent(services.get().getOrDefault(key, List.of()), translation);
+    }
+
+    private static Map<String, List<Service>> byDevice(JsonNode members, Map<String, Service> groups) {
         Map<String, List<Service>> devices = new HashMap<>();
-        for (ConfigNode group : site.unaccounted().entries("device-group", "device-group-id")) {
-            Service service = groups.get(group.key("device-group-id"));
+        for (JsonNode group : members) {
+            Service service = groups.get(group.path("device-group-id").asText());
             if (service != null) {
                 List<Service> enabled = List.of(service);
                 List<Service> disabled = List.of(service.disabled());
-                for (ConfigNode member : group.entries("device", "device-id")) {
+                for (JsonNode member : group.path("device")) {
                     devices.merge(
-                            member.key("device-id"),
-                            member.isOn("enable") ? enabled : disabled,
+                            member.path("device-id").asText(),
+                            member.path("enable").asBoolean(true) ? enabled : disabled,
                             Open5gsTranslation::both);
                 }
             }

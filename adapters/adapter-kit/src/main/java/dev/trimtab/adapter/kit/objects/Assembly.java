@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import tech.pantheon.triemap.MutableTrieMap;
+import tech.pantheon.triemap.TrieMap;
 
 /** Puts the translations of parts together, system by system. Adding or removing one costs what it has. Not thread-safe. */
 final class Assembly {
@@ -29,9 +31,9 @@ final class Assembly {
 
     /** What the parts give to one system. */
     private static final class Gathered {
-        private final Map<Path, Integer> served = new HashMap<>();
+        private final MutableTrieMap<Path, Integer> served = TrieMap.create();
         private final List<Violation> violations = new ArrayList<>();
-        private final Set<ObjectKey> changed = new HashSet<>();
+        private Set<ObjectKey> changed = new HashSet<>();
         private int parts;
     }
 
@@ -80,7 +82,7 @@ final class Assembly {
         return !conflicts.isEmpty();
     }
 
-    /** What each system is to hold, if there are no conflicts. Which nodes a system serves is true until the next change here. */
+    /** What each system is to hold, if there are no conflicts. Later changes here leave the answer as it is. */
     Map<URI, SystemContent> contents() {
         for (URI address : changed) {
             Gathered system = Objects.requireNonNull(gathered.get(address));
@@ -94,9 +96,9 @@ final class Assembly {
                         address,
                         new SystemContent(
                                 objects(address, before, system.changed),
-                                system.served::containsKey,
+                                system.served.immutableSnapshot()::containsKey,
                                 List.copyOf(system.violations)));
-                system.changed.clear();
+                system.changed = new HashSet<>(); // a cleared set would keep the size of the largest change
             }
         }
         changed.clear();

@@ -49,7 +49,7 @@ public final class ConfigNode {
         return new ConfigNode(json, Path.ROOT, lists, null, null);
     }
 
-    private ConfigNode at(ListIndex.Entry entry) {
+    ConfigNode at(ListIndex.Entry entry) {
         return new ConfigNode(entry.json(), entry.path(), lists, null, usage);
     }
 
@@ -162,7 +162,7 @@ public final class ConfigNode {
         return entry == null ? MissingNode.getInstance() : entry.json();
     }
 
-    private ListIndex index(String name, List<String> keys) {
+    ListIndex index(String name, List<String> keys) {
         if (usage != null) {
             usage.noteList(this, name, keys);
         }

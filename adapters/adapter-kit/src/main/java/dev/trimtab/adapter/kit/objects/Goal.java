@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.adapter.kit.internal.Splice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,8 @@ record Goal(
             Set<ObjectKey> unsteady,
             Optional<TransactionInfo> transaction) {
         SortedSet<ObjectKey> scope = new TreeSet<>(unsteady);
-        addDifference(baseline, all, scope);
+        Splice splice = Splice.between(baseline, all);
+        addDifference(splice.middle(baseline), splice.middle(all), scope);
         List<WantedObject> objects = new ArrayList<>();
         for (ObjectKey key : scope) {
             int at = SystemContent.search(all, key);
@@ -54,9 +56,7 @@ record Goal(
 
     @SuppressWarnings("ReferenceEquality") // what was not translated again is the same object
     private static void addDifference(List<WantedObject> before, List<WantedObject> after, Set<ObjectKey> into) {
-        if (before == after) {
-            return;
-        }
+
         int i = 0;
         int j = 0;
         while (i < before.size() && j < after.size()) {

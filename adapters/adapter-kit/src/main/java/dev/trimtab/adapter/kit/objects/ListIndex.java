@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.internal.Positions;
+import dev.trimtab.adapter.kit.internal.Splice;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -46,26 +47,28 @@ final class ListIndex {
         if (!now.isArray() && !now.isMissingNode()) {
             throw misread("is not a list");
         }
-        var positions = new Positions<>(nodes);
-        var kept = new BitSet(nodes.size());
         List<JsonNode> nextNodes = new ArrayList<>(now.size());
-        List<Entry> next = new ArrayList<>(now.size());
+        now.elements().forEachRemaining(nextNodes::add);
+        Splice splice = Splice.between(nodes, nextNodes);
+        List<Entry> old = splice.middle(entries);
+        var positions = new Positions<>(splice.middle(nodes));
+        var kept = new BitSet(old.size());
+        List<Entry> next = new ArrayList<>();
         List<Entry> added = new ArrayList<>();
-        for (JsonNode node : now) {
+        for (JsonNode node : splice.middle(nextNodes)) {
             int position = positions.of(node);
             if (position < 0) {
                 added.add(entry(node));
             } else {
                 kept.set(position);
             }
-            nextNodes.add(node);
-            next.add(position < 0 ? added.getLast() : entries.get(position));
+            next.add(position < 0 ? added.getLast() : old.get(position));
         }
-        kept.flip(0, entries.size());
-        update(kept.stream().mapToObj(entries::get).toList(), added);
+        kept.flip(0, old.size());
+        update(kept.stream().mapToObj(old::get).toList(), added);
         list = now;
         nodes = nextNodes;
-        entries = next;
+        entries = splice.replace(entries, next);
     }
 
     private void update(List<Entry> removed, List<Entry> added) {
@@ -97,7 +100,7 @@ final class ListIndex {
                 parent.child(ConfigNode.element(name, keys, node)));
     }
 
-    /** In the order of the configuration. */
+    /** In the order of the configuration. The list is never changed. */
     List<Entry> entries() {
         return entries;
     }

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.internal.Splice;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -24,7 +25,6 @@ final class ObjectEffects implements EffectAnalyzer {
     private final Ledgers ledgers;
     private final Function<TargetId, Translator> translators;
 
-    /** @param translators for {@link #effects} not those that changes use, so that neither waits for the other */
     ObjectEffects(SharedClient client, Ledgers ledgers, Function<TargetId, Translator> translators) {
         this.client = client;
         this.ledgers = ledgers;
@@ -33,9 +33,8 @@ final class ObjectEffects implements EffectAnalyzer {
 
     @Override
     public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
-        Translator translator = translators.apply(target);
-        List<ObjectChange> changes =
-                changes(target, translator.translate(before.json()), translator.translate(after.json()), isUndo);
+        Translator.Transition transition = translators.apply(target).transition(before.json(), after.json());
+        List<ObjectChange> changes = changes(target, transition.before(), transition.after(), isUndo);
         return changes.isEmpty() ? List.of() : client.forTarget(target).effects(changes);
     }
 
@@ -81,7 +80,10 @@ final class ObjectEffects implements EffectAnalyzer {
         private final Map<ObjectKey, WantedObject> before = new TreeMap<>();
         private final List<WantedObject> after;
 
-        Difference(List<WantedObject> old, List<WantedObject> now) {
+        Difference(List<WantedObject> allBefore, List<WantedObject> allAfter) {
+            Splice splice = Splice.between(allBefore, allAfter);
+            List<WantedObject> old = splice.middle(allBefore);
+            List<WantedObject> now = splice.middle(allAfter);
             after = Goal.since(old, now, Set.of(), Optional.empty()).objects();
             Goal.since(now, old, Set.of(), Optional.empty())
                     .objects()

@@ -70,7 +70,6 @@ public final class ObjectsBackend implements Backend {
     private final Map<URI, Watched> systems = new ConcurrentHashMap<>();
     private final Function<TargetId, Set<String>> adapters;
     private final Map<TargetId, TargetTranslator> translators = new ConcurrentHashMap<>();
-    private final Map<TargetId, TargetTranslator> effectTranslators = new ConcurrentHashMap<>();
     private final Fence fence;
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
     private final Map<TargetId, TranslatedState> states = new ConcurrentHashMap<>();
@@ -107,7 +106,7 @@ public final class ObjectsBackend implements Backend {
             Set<dev.trimtab.model.Path> refusedNodes,
             List<WantedObject> objects,
             List<Violation> violations,
-            List<Wanted> sources) {}
+            List<Translator.Source> sources) {}
 
     /**
      * A backend that does nothing until it is resumed.
@@ -223,8 +222,8 @@ public final class ObjectsBackend implements Backend {
             assign(target, configuration, info);
             return;
         }
-        Translator translator = translator(target);
-        Map<URI, SystemContent> wanted = translator.translate(configuration.json());
+        Map<URI, List<Translator.Source>> sources = new HashMap<>();
+        Map<URI, SystemContent> wanted = translator(target).translate(configuration.json(), sources);
         noteCorrection(target, wanted);
         Map<URI, Attempt> before = failed.remove(target);
         refused.remove(target);
@@ -245,7 +244,7 @@ public final class ObjectsBackend implements Backend {
                                         .filter(object -> nodes.isEmpty() || nodes.contains(object.origin()))
                                         .toList(),
                                 part.violations(),
-                                part.violations().isEmpty() ? List.of() : translator.sources(system)));
+                                sources.getOrDefault(system, List.of())));
             }
             failed.put(target, now);
             refused.put(target, new RefusedChange(wanted, change, ledgers.of(target)));
@@ -363,8 +362,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public Optional<EffectAnalyzer> effectAnalyzer() {
         return client.hasDestructiveEffects()
-                ? Optional.of(new ObjectEffects(
-                        client, ledgers, target -> translator(target, effectTranslators, Combination.Held.NOTHING)))
+                ? Optional.of(new ObjectEffects(client, ledgers, this::translator))
                 : Optional.empty();
     }
 
@@ -398,10 +396,10 @@ public final class ObjectsBackend implements Backend {
     }
 
     private Translator translator(TargetId target) {
-        return translator(target, translators, ledgers.heldFor(target));
+        return translator(target, translators);
     }
 
-    private Translator translator(TargetId target, Map<TargetId, TargetTranslator> made, Combination.Held held) {
+    private Translator translator(TargetId target, Map<TargetId, TargetTranslator> made) {
         Set<String> present = adapters.apply(target);
         Set<?> secrets = translation.markedSecrets();
         return made.compute(
@@ -411,7 +409,10 @@ public final class ObjectsBackend implements Backend {
                                         && known.secrets().equals(secrets)
                                 ? known
                                 : new TargetTranslator(
-                                        present, secrets, new Translator(translation.forTarget(target, present), held)))
+                                        present,
+                                        secrets,
+                                        new Translator(
+                                                translation.forTarget(target, present), ledgers.heldFor(target))))
                 .translator();
     }
 
@@ -425,8 +426,7 @@ public final class ObjectsBackend implements Backend {
                         ? translated
                         : change.correct(
                                 translated,
-                                () -> translator(target, new HashMap<>(), ledgers.heldFor(target))
-                                        .remarks(accepted)));
+                                () -> translator(target, new HashMap<>()).remarks(accepted)));
         Ledger ledger = ledgers.of(target);
         ledger.presentSystems()
                 .forEach(system -> remarks.addAll(client.forTarget(target)
@@ -472,7 +472,6 @@ public final class ObjectsBackend implements Backend {
             watched(address).system().release(target);
         });
         translators.remove(target);
-        effectTranslators.remove(target);
         configurations.remove(target);
         states.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));

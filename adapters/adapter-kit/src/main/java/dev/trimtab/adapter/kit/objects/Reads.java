@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,20 @@ final class Reads {
                 && holds(members, (name, member) -> member.equals(root.json().path(name)))
                 && holds(entries, (entry, json) -> json.equals(root.present(entry.list, entry.key, entry.value)))
                 && holds(containers, (name, reads) -> reads.areStillTrueOf(root.container(name)));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Reads reads
+                && Objects.equals(all, reads.all)
+                && members.equals(reads.members)
+                && entries.equals(reads.entries)
+                && containers.equals(reads.containers);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(all, members, entries, containers);
     }
 
     private static <K, V> boolean holds(Map<K, V> reads, BiPredicate<K, V> test) {

@@ -14,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,6 +36,22 @@ final class Translator {
     private final Map<Path, Part> byPath = new HashMap<>();
     private long round;
     private @Nullable Supplier<List<Remark>> remarks;
+
+    private @Nullable Assembled last;
+
+    /** The one before {@link #last}, once effects have been asked for: they may be asked for after their change is translated. */
+    private @Nullable Assembled previous;
+
+    private boolean keepsPrevious;
+
+    /** What the parts of a configuration give, before it is combined. */
+    private record Assembled(JsonNode configuration, Map<URI, SystemContent> contents) {}
+
+    /** What the systems are to hold before and after a change. */
+    record Transition(Map<URI, SystemContent> before, Map<URI, SystemContent> after) {}
+
+    /** A part, and what its translation read elsewhere. */
+    record Source(Path path, JsonNode json, Reads reads) {}
 
     /** A part as it was translated last. */
     private static final class Part {
@@ -99,8 +116,50 @@ final class Translator {
     /** What each system is to hold; a mistake at one is no matter of the others. */
     synchronized Map<URI, SystemContent> translate(JsonNode configuration) {
         ConfigNode root = ConfigNode.root(configuration, lists);
-        var misread = new Wanted();
         var ofRoot = new Usage();
+        Map<URI, SystemContent> all = new HashMap<>(assemble(root, ofRoot).contents);
+        var combination = new Combination(all, held).of(root);
+        translation.combine(combination);
+        List<Remark> ofWhole = Stream.concat(
+                        refusals(all.values().stream().map(SystemContent::violations)), combination.remarks().stream())
+                .toList();
+        List<Part> now = parts;
+        List<JsonNode> nodesNow = nodes;
+        remarks = () -> remarks(root, ofRoot, now, nodesNow, ofWhole);
+        return all;
+    }
+
+    /** Also puts into {@code sources} what the content of each system with violations was made from. */
+    synchronized Map<URI, SystemContent> translate(JsonNode configuration, Map<URI, List<Source>> sources) {
+        Map<URI, SystemContent> all = translate(configuration);
+        all.forEach((system, content) -> {
+            if (!content.violations().isEmpty()) {
+                sources.put(system, sources(system));
+            }
+        });
+        return all;
+    }
+
+    /** Ignores what the systems hold, so the answer is the same before and after the change is applied. The remarks stay. */
+    synchronized Transition transition(JsonNode before, JsonNode after) {
+        keepsPrevious = true;
+        return new Transition(regardlessOfSystems(before), regardlessOfSystems(after));
+    }
+
+    private Map<URI, SystemContent> regardlessOfSystems(JsonNode configuration) {
+        ConfigNode root = ConfigNode.root(configuration, lists);
+        Assembled assembled = Optional.ofNullable(last)
+                .filter(known -> known.configuration.equals(configuration))
+                .or(() -> Optional.ofNullable(previous).filter(known -> known.configuration.equals(configuration)))
+                .orElseGet(() -> assemble(root, new Usage()));
+        Map<URI, SystemContent> all = new HashMap<>(assembled.contents);
+        translation.combine(new Combination(all, Combination.Held.NOTHING).of(root));
+        return all;
+    }
+
+    private Assembled assemble(ConfigNode root, Usage ofRoot) {
+        List<Part> before = parts;
+        var misread = new Wanted();
         try {
             follow(root, parts(root.using(ofRoot), misread));
         } catch (RuntimeException e) {
@@ -112,17 +171,13 @@ final class Translator {
         } finally {
             lists.trim();
         }
-        Map<URI, SystemContent> all =
-                assembly.hasConflicts() || !misread.systems().isEmpty() ? inOrder(misread) : assembly.contents();
-        var combination = new Combination(all, held).of(root);
-        translation.combine(combination);
-        List<Remark> ofWhole = Stream.concat(
-                        refusals(all.values().stream().map(SystemContent::violations)), combination.remarks().stream())
-                .toList();
-        List<Part> now = parts;
-        List<JsonNode> nodesNow = nodes;
-        remarks = () -> remarks(root, ofRoot, now, nodesNow, ofWhole);
-        return all;
+        if (keepsPrevious && !parts.equals(before)) {
+            previous = last;
+        }
+        last = new Assembled(
+                root.json(),
+                assembly.hasConflicts() || !misread.systems().isEmpty() ? inOrder(misread) : assembly.contents());
+        return last;
     }
 
     /** Translates the parts that are new or have changed, and drops those that are gone. */
@@ -239,7 +294,7 @@ final class Translator {
                 ofParts.put(allNodes.get(i), part.path);
             }
             found.addAll(part.remarks);
-            part.inner.results().forEach(entry -> found.addAll(entry.remarks()));
+            part.inner.addRemarksTo(found);
             part.outside.forEach(merge);
             for (Remark remark : part.remarks) {
                 if (!part.path.contains(remark.path())) {
@@ -255,14 +310,11 @@ final class Translator {
         return found;
     }
 
-    /**
-     * What the last translation made a system's objects from. Equal to an earlier answer only if none of those parts, and nothing that
-     * they read, has changed since.
-     */
-    synchronized List<Wanted> sources(URI system) {
+    private List<Source> sources(URI system) {
         return parts.stream()
-                .flatMap(Part::sources)
-                .filter(wanted -> wanted.systems().containsKey(system))
+                .filter(part ->
+                        part.sources().anyMatch(wanted -> wanted.systems().containsKey(system)))
+                .map(part -> new Source(part.path, part.json, part.reads))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what the systems are to hold for a part of a configuration. Not thread-safe. */
 public final class Wanted {
@@ -19,8 +20,17 @@ public final class Wanted {
     private final Map<ObjectKey, Path> origins = new HashMap<>();
     private final List<InnerList> lists = new ArrayList<>();
 
-    /** A list whose entries are yet to be translated. */
-    record InnerList(Path path, List<ConfigNode> entries, Function<ConfigNode, EntryTranslation> how) {}
+    /**
+     * A list whose entries are yet to be translated.
+     *
+     * @param inputs see {@link #addEachByKey}; null if they are not known
+     */
+    record InnerList(
+            ConfigNode parent,
+            Path path,
+            List<ListIndex.Entry> entries,
+            @Nullable Object inputs,
+            Function<ConfigNode, EntryTranslation> how) {}
 
     /** Adds an object, unless it is there from the same node already. Two nodes cannot give one object: the second is refused. */
     public void add(WantedObject object) {
@@ -63,8 +73,34 @@ public final class Wanted {
      * @param how gets each entry at each change of the part, so it must be cheap
      */
     public void addEach(ConfigNode parent, String list, String key, Function<ConfigNode, EntryTranslation> how) {
+        addList(parent, list, key, null, how);
+    }
+
+    /**
+     * As {@link #addEach}, where the choice of a translation depends only on an entry's key and on nodes outside the list.
+     *
+     * @param inputs all that {@code how} reads, as a value that is never changed, such as a list of {@linkplain ConfigNode#subtree subtrees}
+     * @param how gets only the keys that are new, as long as the inputs are equal to those before
+     */
+    public void addEachByKey(
+            ConfigNode parent, String list, String key, Object inputs, Function<String, EntryTranslation> how) {
+        addList(parent, list, key, inputs, entry -> how.apply(entry.key(key)));
+    }
+
+    private void addList(
+            ConfigNode parent,
+            String list,
+            String key,
+            @Nullable Object inputs,
+            Function<ConfigNode, EntryTranslation> how) {
         var _ = parent.subtree(list); // each entry does its own accounting
-        lists.add(new InnerList(parent.path().child(list), parent.unaccounted().entries(list, key), how));
+        ConfigNode plain = parent.unaccounted();
+        lists.add(new InnerList(
+                plain,
+                parent.path().child(list),
+                plain.index(list, List.of(key)).entries(),
+                inputs,
+                how));
     }
 
     /** Answers the lists of {@link #addEach}, and forgets them. */

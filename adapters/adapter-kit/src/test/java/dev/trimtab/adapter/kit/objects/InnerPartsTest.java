@@ -18,12 +18,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InnerPartsTest {
     private static final ObjectKind LAMP = new ObjectKind(1, "lamp", true);
     private static final URI HUB = URI.create("http://hub");
 
     private final AtomicInteger translated = new AtomicInteger();
+
+    private boolean isByKey;
+    private int asked;
 
     /** A lamp takes the colour of its room. Two lamps with one label conflict. */
     private record Lamp(String colour, AtomicInteger translated) implements EntryTranslation {
@@ -40,6 +45,11 @@ class InnerPartsTest {
 
     private final Translation rooms = new Translation() {
         @Override
+        public Omissions omissions() {
+            return new Omissions().always("It is for people.", "note");
+        }
+
+        @Override
         public List<ConfigNode> parts(ConfigNode configuration) {
             return configuration.list("h:room", "name");
         }
@@ -47,7 +57,14 @@ class InnerPartsTest {
         @Override
         public void translate(ConfigNode configuration, ConfigNode room, Wanted wanted) throws UntranslatableException {
             var how = new Lamp(room.text("colour"), translated);
-            wanted.addEach(room, "lamp", "name", _ -> how);
+            if (isByKey) {
+                wanted.addEachByKey(room, "lamp", "name", how, _ -> {
+                    asked++;
+                    return how;
+                });
+            } else {
+                wanted.addEach(room, "lamp", "name", _ -> how);
+            }
         }
     };
 
@@ -68,18 +85,37 @@ class InnerPartsTest {
     }
 
     @Test
-    void randomEditsGiveWhatAFreshTranslationGives() {
+    void onlyNewKeysAreAskedForWhileTheInputsStay() {
+        isByKey = true;
+        var translator = new Translator(rooms);
+        translator.translate(house(List.of(room("hall", "red", List.of(lamp("a", "a"), lamp("b", "b"))))));
+
+        translator.translate(house(
+                List.of(room("hall", "red", List.of(lamp("a", "a"), lamp("b", "x"), lamp("c", "c"))))));
+
+        assertThat(asked).isEqualTo(3);
+        assertThat(translated).hasValue(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void randomEditsGiveWhatAFreshTranslationGives(boolean byKey) {
+        isByKey = byKey;
         var random = new Random(67);
         var translator = new Translator(rooms);
         Map<String, JsonNode> all = new TreeMap<>();
         List<Map<String, JsonNode>> lamps = List.of(new HashMap<>(), new HashMap<>());
-        for (int round = 0; round < 1000; round++) {
+        for (int round = 0; round < 500; round++) {
             int room = random.nextInt(2);
             String name = room + "-" + random.nextInt(100);
             if (random.nextInt(5) == 0) {
                 lamps.get(room).remove(name);
             } else {
-                lamps.get(room).put(name, lamp(name, random.nextInt(150) == 0 ? "0-0" : name));
+                ObjectNode lamp = lamp(name, random.nextInt(150) == 0 ? "0-0" : name);
+                lamps.get(room)
+                        .put(
+                                name,
+                                random.nextInt(60) == 0 ? lamp.put(random.nextInt(3) == 0 ? "watt" : "note", 5) : lamp);
             }
             switch (random.nextInt(30)) {
                 case 0 -> all.remove("r" + room);

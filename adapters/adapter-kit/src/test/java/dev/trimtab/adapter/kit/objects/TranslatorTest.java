@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.testing.Scale;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,7 @@ class TranslatorTest {
         var translator = new Translator(lamps);
         Map<String, JsonNode> all = new HashMap<>();
         Map<String, JsonNode> colours = new HashMap<>();
+        List<JsonNode> history = new ArrayList<>();
         for (int round = 0; round < Scale.of(400, 10_000); round++) {
             for (int edits = random.nextInt(10) == 0 ? 100 : 1 + random.nextInt(3); edits > 0; edits--) {
                 String name = "l" + random.nextInt(150);
@@ -64,6 +66,14 @@ class TranslatorTest {
 
             assertThat(described(translator.translate(house)))
                     .isEqualTo(described(new Translator(lamps).translate(house)));
+            history.addFirst(house);
+            if (random.nextInt(3) == 0) {
+                JsonNode before = history.get(random.nextInt(Math.min(3, history.size())));
+                JsonNode after = history.get(random.nextInt(Math.min(3, history.size())));
+                Translator.Transition both = translator.transition(before, after);
+                assertThat(described(both.before())).isEqualTo(described(new Translator(lamps).translate(before)));
+                assertThat(described(both.after())).isEqualTo(described(new Translator(lamps).translate(after)));
+            }
             assertThat(translator.remarks(house))
                     .containsExactlyInAnyOrderElementsOf(Translations.remarks(lamps, house));
         }
@@ -81,6 +91,36 @@ class TranslatorTest {
 
         assertThat(translated).isOne();
         assertThat(after.get(URI.create("http://s2"))).isSameAs(before.get(URI.create("http://s2")));
+    }
+
+    @Test
+    void aChangeIsTranslatedOnceWhetherItsEffectsComeFirstOrLast() {
+        var translator = new Translator(lamps);
+        translator.translate(oneLampAt(1));
+
+        translator.transition(oneLampAt(1), oneLampAt(2));
+        translator.translate(oneLampAt(2));
+        translator.translate(oneLampAt(3));
+        translator.transition(oneLampAt(2), oneLampAt(3));
+
+        assertThat(translated).isEqualTo(3);
+    }
+
+    /** Otherwise an object would be deleted at its old system before the new one has it. */
+    @Test
+    void aPreviewDoesNotChangeWhatARunningChangeServes() {
+        var translator = new Translator(lamps);
+        Map<URI, SystemContent> running = translator.translate(oneLampAt(1));
+
+        translator.preview(oneLampAt(2));
+
+        assertThat(running.values())
+                .singleElement()
+                .matches(content -> content.serves(content.objects().getFirst().origin()));
+    }
+
+    private static JsonNode oneLampAt(int system) {
+        return house(List.of(lamp("a", "a", "c", system)), List.of(colour("c", 1)));
     }
 
     private static Map<URI, List<Object>> described(Map<URI, SystemContent> systems) {
