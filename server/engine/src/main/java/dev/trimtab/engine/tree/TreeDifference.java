@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -169,13 +170,24 @@ final class TreeDifference {
     }
 
     private void entries(SchemaNode schema, Path path, @Nullable MapNode before, @Nullable MapNode after) {
+        int kept = 0;
         if (before != null) {
+            // Both mostly have the same order, which saves the look-ups.
+            PeekingIterator<MapEntryNode> next = Iterators.peekingIterator(
+                    (after == null ? List.<MapEntryNode>of() : after.body()).iterator());
             for (MapEntryNode old : before.body()) {
-                MapEntryNode now = after == null ? null : after.childByArg(old.name());
-                compare(schema, entryPath(schema, path, old.name()), old, now);
+                boolean isNext = next.hasNext() && same(old, next.peek());
+                MapEntryNode now = isNext ? old : after == null ? null : after.childByArg(old.name());
+                if (next.hasNext() && same(now, next.peek())) {
+                    next.next();
+                }
+                kept += now == null ? 0 : 1;
+                if (!same(old, now)) {
+                    compare(schema, entryPath(schema, path, old.name()), old, now);
+                }
             }
         }
-        if (after != null) {
+        if (after != null && after.size() > kept) {
             for (MapEntryNode now : after.body()) {
                 if (before == null || before.childByArg(now.name()) == null) {
                     compare(schema, entryPath(schema, path, now.name()), null, now);
