@@ -116,7 +116,8 @@ public final class BenchMain {
             new StartBench(folder).run(show);
         }
         if (isAsked(names, "fleet.")) {
-            new FleetBench(folder).run(name -> isAsked(names, name), show);
+            // A name without the size stands for both sizes.
+new FleetBench(folder).run(name -> isAsked(names, name) || isAsked(names, name.replaceFirst("\\d+\\.", "")), show);
         }
         if (isAsked(names, "keys.")) {
             new KeysBench(folder).run(show);
