@@ -46,10 +46,10 @@ final class BackendEffects implements EffectSource {
     }
 
     @Override
-    public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed) {
+    public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed) {
         return controllers.apply(present.target()).stream()
                 .filter(backend -> backend.connection().deletesOnRemoval())
-                .flatMap(backend -> ask(backend, present, null, false, isUnconfirmed).stream())
+                .flatMap(backend -> ask(backend, present, null, isUndo, isUnconfirmed).stream())
                 .toList();
     }
 

@@ -96,6 +96,15 @@ public record Write(
                 .toList();
     }
 
+    /** The last settings of the targets that it removes. */
+    public List<TargetSettings> removedSettings() {
+        return catalog().stream()
+                .flatMap(catalog -> touched(catalog).stream()
+                        .filter(target -> catalog.find(target, systemAfter()).isEmpty())
+                        .flatMap(target -> catalog.find(target, system).stream()))
+                .toList();
+    }
+
     private Set<TargetId> touched(TargetCatalog catalog) {
         Set<TargetId> known =
                 targets.all().stream().map(view -> view.snapshot().target()).collect(Collectors.toSet());

@@ -1,5 +1,11 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.catalog.TargetCatalog;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Optional;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -36,7 +42,38 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 .filter(part -> part.migrated().isEmpty())
                 .map(part -> new Change(part.before(), part.after()))
                 .toList();
-        return of(command.principal(), rendered, changes, command.isUndoAtBackends());
+        return of(command.principal(), rendered, changes, command.isUndoAtBackends()).withWarnings(ofWholeTargets(command.principal(), parts));
+    }
+
+    /** No adapter previews a target that is added or removed. */
+    private List<String> ofWholeTargets(Principal principal, Map<TargetId, Candidate.Part> parts) {
+        Candidate.Part system = parts.get(TargetId.SYSTEM);
+        if (system == null) {
+            return List.of();
+        }
+        var catalog = new TargetCatalog(system.tree().served());
+        Predicate<Path> mayRead = effects.readable(principal, TargetId.SYSTEM);
+        List<String> warnings = new ArrayList<>();
+        for (TargetId target : new TreeSet<>(parts.keySet())) {
+            if (!mayRead.test(Path.parse("/system/targets/target[name=" + target + "]"))) {
+                continue;
+            }
+            Optional<TargetSettings> before = catalog.find(target, system.tip().getRootNode().dataBefore());
+            Optional<TargetSettings> after = catalog.find(target, system.tip().getRootNode().dataAfter());
+            if (before.isEmpty() && adapters(after).findAny().isPresent()) {
+                warnings.add(target + ": A new target has no preview. Its adapter may take over objects or releases of the same names,"
+                        + " and an undo may not restore them. For a preview, add the target first.");
+            } else if (after.isEmpty() && adapters(before).anyMatch(adapter -> !adapter.deletesOnRemoval())) {
+                warnings.add(target + ": Without 'on-removal: delete', the objects that its adapter has written stay in effect.");
+            }
+        }
+        return warnings;
+    }
+
+    /** The backends whose settings show that they are adapters. */
+    private static Stream<ConnectionSettings> adapters(Optional<TargetSettings> target) {
+        return target.stream().flatMap(settings -> settings.backends().values().stream())
+                .filter(backend -> backend.adapter() != null || backend.deletesOnRemoval());
     }
 
     /** Of a preview. One that is not valid has only the renderer's. */

@@ -97,7 +97,7 @@ final class DestructiveEffects {
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
             if (backends.mayHaveEffects(target) && dropped.stream().anyMatch(path -> mayCover(path, target))) {
-                effects.put(target, backends.ofRemoval(view.snapshot(), command.confirmation() != null));
+                effects.put(target, backends.ofRemoval(view.snapshot(), command.isUndoAtBackends(), command.confirmation() != null));
             }
         }
         return effects;
@@ -147,7 +147,7 @@ final class DestructiveEffects {
                 return;
             }
             if (after.isEmpty()) {
-                effects.addAll(backends.ofRemoval(before, false));
+                effects.addAll(backends.ofRemoval(before, false, false));
             } else if (after.get().model().equals(before.model())) {
                 effects.addAll(backends.ofChange(before, after.get(), Lineage.NONE));
             }

@@ -16,7 +16,7 @@ public interface EffectSource {
     List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage);
 
     /** The destructive effects of removing a target. Asked before it is removed. */
-    List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed);
+    List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed);
 
     /** Whether it is worth asking for the {@link #notices} of a target. Answers at once. */
     default boolean mayHaveNotices(TargetId target) {

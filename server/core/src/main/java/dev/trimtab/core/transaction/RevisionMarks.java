@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.target.ConnectionSettings;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -37,6 +38,9 @@ public final class RevisionMarks implements AdmissionCheck {
 
     private final Table<List<Undo>> marks;
 
+    /** The targets with {@code on-removal: delete} whose last removal was an undo. */
+    private final Table<String> undoneTargets;
+
     private final Targets targets;
     private final Jumps jumps;
     private final ConfigStore store;
@@ -63,7 +67,7 @@ public final class RevisionMarks implements AdmissionCheck {
         this.store = store;
         this.jumps = store.jumps();
         this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
-
+        this.undoneTargets = new Table<>(store, "undos/#removed/", Codec.TEXT);
         this.targets = targets;
     }
 
@@ -74,9 +78,30 @@ public final class RevisionMarks implements AdmissionCheck {
 
     @Override
     public Verdict check(Write write) {
-        if (!write.command().isUndoAtBackends() || write.command().dryRun()) {
+        if (write.command().dryRun()) {
             return Verdict.ALLOW;
         }
+        List<RecordChange> records = new ArrayList<>();
+        write.removedSettings().stream()
+                .filter(settings -> settings.backends().values().stream().anyMatch(ConnectionSettings::deletesOnRemoval))
+                .forEach(settings -> markRemoval(settings.target(), write.command().isUndoAtBackends()).ifPresent(records::add));
+        if (write.command().isUndoAtBackends()) {
+            records.addAll(markRevisions(write));
+        }
+        return records.isEmpty() ? Verdict.ALLOW : new Verdict.Allow(records);
+    }
+
+    private Optional<RecordChange> markRemoval(TargetId target, boolean isUndo) {
+        Optional<Table.Row<String>> stored = undoneTargets.find(target.value());
+        return isUndo ? Optional.of(undoneTargets.change(target.value(), stored, Optional.of("undo"))) : stored.map(Table.Row::removal);
+    }
+
+    /** For a removed target whose objects are to be deleted. */
+    public boolean isRemovedByUndo(TargetId target) {
+        return undoneTargets.find(target.value()).isPresent();
+    }
+
+    private List<RecordChange> markRevisions(Write write) {
         boolean cancels = write.source().is(Trait.ENDS_PENDING_COMMIT);
         Set<String> removed =
                 write.command().records().stream().map(RecordChange::key).collect(Collectors.toSet());
@@ -84,7 +109,7 @@ public final class RevisionMarks implements AdmissionCheck {
         CommitRecord.all(store).stream()
                 .filter(stored -> removed.contains(stored.row().record().key()))
                 .forEach(stored -> unlocked.putAll(stored.commit().unlocked()));
-        return new Verdict.Allow(write.parts().entrySet().stream()
+        return write.parts().entrySet().stream()
                 .filter(part -> cancels || !targets.backends(part.getKey()).isEmpty())
                 .map(part -> {
                     long since = unlocked.getOrDefault(part.getKey(), 0L);
@@ -92,7 +117,7 @@ public final class RevisionMarks implements AdmissionCheck {
                             part.getKey(),
                             new Undo(part.getValue().change().revision().value(), cancels && since == 0, since));
                 })
-                .toList());
+                .toList();
     }
 
     private RecordChange add(TargetId target, Undo undo) {

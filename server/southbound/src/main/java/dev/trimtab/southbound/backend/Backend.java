@@ -146,8 +146,9 @@ public interface Backend extends AutoCloseable {
      * Tells an adapter that the target was removed. It does nothing if it has seen a greater term.
      *
      * @param deletes whether it deletes the target's objects first
+     * @param isUndo whether an undo has removed the target, so that adopted objects stay
      */
-    default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
+    default void release(long term, boolean deletes, boolean isUndo) throws BackendRefusedException, BackendUnavailableException {}
 
     /**
      * The options that an adapter announces.

@@ -253,7 +253,8 @@ public final class Releases implements AutoCloseable {
 
     private void tell(AdapterRecord removed, Backend adapter) throws BackendUnavailableException {
         try {
-            adapter.release(removed.removalTerm(), deletes(removed));
+            boolean deletes = deletes(removed);
+adapter.release(removed.removalTerm(), deletes, deletes && new RevisionMarks(store, targets).isRemovedByUndo(removed.target()));
         } catch (BackendRefusedException e) {
             throw new BackendUnavailableException(
                     "the removed target " + removed.target() + " is not released: " + e.getMessage());

@@ -45,11 +45,11 @@ final class HiddenEffectsTest {
 
         @Override
         public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
-            return ofRemoval(before, lineage.isTimed());
+            return ofRemoval(before, false, lineage.isTimed());
         }
 
         @Override
-        public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed) {
+        public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed) {
             return List.of(new DestructiveEffect(
                     present.target(), "core", "core", DestructiveEffect.Kind.DELETE, Path.ROOT, "deletes the core"));
         }
