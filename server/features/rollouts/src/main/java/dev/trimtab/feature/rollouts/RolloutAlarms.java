@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -24,7 +25,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Rollouts that do not get on by themselves, or that have gone back. */
-record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmSource {
+record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) implements AlarmSource {
     private static final AlarmType STALLED =
             new AlarmType("rollout-stalled", "Mend what it waits for and resume it, or abort it.");
     private static final AlarmType WENT_BACK = new AlarmType(
@@ -86,6 +87,7 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
                 Optional.ofNullable(instance.ended())
                         .filter(ended ->
                                 !progress.isCancelled() && clock.instant().isBefore(ended.plus(REMEMBERED)))
+.filter(_ -> !hasLostItsTarget(progress))
                         .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
             case RUNNING, GOING_BACK ->
                 unplannedWait(instance)
@@ -93,6 +95,10 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
                                 .after(STALLED_AFTER));
             default -> Optional.empty();
         };
+    }
+
+    private boolean hasLostItsTarget(Progress progress) {
+        return progress.isOfBundle() && progress.rollout().filter(rollout -> targets.settings(new TargetId(rollout.target())).isEmpty()).isPresent();
     }
 
     /** What it waits for, unless that is a person, a hold, a window or the soak time. */
