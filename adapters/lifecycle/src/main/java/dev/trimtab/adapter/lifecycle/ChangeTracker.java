@@ -102,7 +102,7 @@ final class ChangeTracker {
             return Optional.ofNullable(seen.problem());
         }
         String reason = "the release '" + release.name() + "' is " + status.health() + ": "
-                + Values.redact(status.message(), release.layers());
+                + status.message();
         return switch (status.health()) {
             case FAILED -> Optional.of(new BackendRefusedException(reason));
             case DRIFTED -> Optional.of(new BackendUnavailableException(reason));

@@ -136,8 +136,7 @@ final class ClusterState {
     }
 
     private String message(ReleaseSpec release) {
-        String message = status(release).message();
-        return message.isEmpty() ? "" : shorten(Values.redact(message, release.layers()));
+        return shorten(status(release).message());
     }
 
     /** The cluster's entry in a document of its own. */

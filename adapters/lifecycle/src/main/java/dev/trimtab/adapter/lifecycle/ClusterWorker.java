@@ -30,6 +30,7 @@ final class ClusterWorker {
     private final ClusterState state;
     private final LastSeenWriter lastSeen;
     private final LoopThread loop;
+    private final Redactor redactor = new Redactor();
     private final Map<String, Deployer> deployers = new HashMap<>();
 
     /** Null after the cluster has left the configuration. */
@@ -155,7 +156,8 @@ final class ClusterWorker {
 
     private Observation converge(ClusterPlan wanted) throws BackendException {
         Deployer deployer = deployer(wanted.destination());
-        Observation seen = deployer.converge(wanted.destination(), wanted.releases());
+        redactor.remember(wanted.releases());
+Observation seen = redactor.redact(deployer.converge(wanted.destination(), wanted.releases()));
         shared.state().leftBehind("cluster", name, deployer.leftBehind());
         return shared.ledger()
                 .at(name, wanted.destination())

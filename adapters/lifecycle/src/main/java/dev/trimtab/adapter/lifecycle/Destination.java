@@ -74,4 +74,9 @@ record Destination(
     boolean hasApiServer() {
         return apiServer != null || credentials != null;
     }
+
+    /** Whether a HelmOp takes the place of a GitRepo, or the reverse. Fleet uninstalls the release of the one that goes. */
+    boolean reinstalls(ReleaseSpec was, ReleaseSpec now) {
+        return fleet != null && was.chart().isGit() != now.chart().isGit();
+    }
 }

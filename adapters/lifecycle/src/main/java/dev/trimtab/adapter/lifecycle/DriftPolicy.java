@@ -64,7 +64,7 @@ final class DriftPolicy {
         String name = "release " + ReleaseSpec.title(release.id()) + ": ";
         return new Inspector.Difference(
                 Planner.path("cluster", cluster),
-                new TextNode(name + Values.redact(found, release.layers())),
+                new TextNode(name + Redactor.redact(found, release)),
                 new TextNode(name + release.version() + " as configured"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import java.util.UUID;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -129,7 +130,7 @@ final class FleetDeployer implements Deployer {
                 ledger.ids().forEach(id -> rest.remove(owner.name(id)));
             }
             leftBehind = rest.stream()
-                    .map(name -> (helmOps.rest().contains(name) ? "HelmOp " : "GitRepo ") + workspace + "/" + name)
+                    .map(name -> (helmOps.rest().contains(name) ? "HelmOp " : "GitRepo ") + workspace + "/" + name + " (deleting it uninstalls its release, with the volume claims)")
                     .toList();
         }
 
@@ -151,7 +152,8 @@ final class FleetDeployer implements Deployer {
                 release.chart().requireAllowed(shared.access());
                 Values values = release.values();
                 requirePlainHttpInLogin(release.chart());
-                ObjectNode wantedSecret = objects.secret(release, values).orElse(null);
+                String key = valuesKey(release, values);
+ObjectNode wantedSecret = objects.secret(release, values, key).orElse(null);
                 OwnedObjects.Held secret = wantedSecret == null ? null : secrets.put(wantedSecret);
                 String secretVersion = secret == null
                         ? ""
@@ -160,7 +162,7 @@ final class FleetDeployer implements Deployer {
                         helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
                 OwnedObjects.Held held = release.chart().isGit()
                         ? gitRepos.put(objects.gitRepo(release))
-                        : helmOps.put(objects.helmOp(release, values, secretVersion, present));
+                        : helmOps.put(objects.helmOp(release, key, secretVersion, present, deployments));
                 if (FleetStatus.isFirstRevision(held.object(), deployments)) {
                     firstRevisions.add(release.id());
                 }
@@ -178,6 +180,19 @@ final class FleetDeployer implements Deployer {
                 }
                 return ReleaseStatus.after(e, "");
             }
+        }
+
+        /**
+         * Other secret values get another key, and so another deployment ID. Under the same ID, the agent tries them once and forgets
+         * a failure. It also cannot take an old copy of the Secret for the new one. The key is random, as a digest would betray them.
+         */
+        private String valuesKey(ReleaseSpec release, Values values) {
+            return secrets.find(objects.secretName(release.id())).stream()
+                    .flatMap(held -> held.path("data").propertyStream())
+                    .map(Map.Entry::getKey)
+                    .filter(key -> objects.secret(release, values, key).filter(secrets::wasPut).isPresent())
+                    .findFirst()
+                    .orElseGet(() -> "values-" + UUID.randomUUID() + ".yaml");
         }
 
         /** A HelmOp has one Secret for its registry. One with a login is the user's, and the adapter does not change it. */
@@ -210,7 +225,7 @@ final class FleetDeployer implements Deployer {
                     ? new ReleaseStatus(
                             Health.PROGRESSING,
                             "",
-                            "Fleet still shows the failure from before the change: " + status.message())
+                            "Fleet still shows the failure from before the change")
                     : status;
         }
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
+import java.util.function.Predicate;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
@@ -13,7 +15,6 @@ final class FleetObjects {
     static final KubeKind CLUSTER = KubeKind.namespaced(API, "Cluster");
     static final KubeKind CLUSTER_GROUP = KubeKind.namespaced(API, "ClusterGroup");
     static final KubeKind BUNDLE_DEPLOYMENT = KubeKind.namespaced(API, "BundleDeployment");
-    static final String VALUES_KEY = "values.yaml";
 
     /** The key of a HelmOp's Secret that lets Fleet use a registry without TLS. */
     static final String PLAIN_HTTP_KEY = "basicHTTP";
@@ -34,26 +35,31 @@ final class FleetObjects {
     }
 
     /**
-     * Without any values, Fleet's upgrade keeps the previous ones. So a HelmOp that has had values gets an empty {@code global}. Others do
-     * not, as a chart's schema may forbid it.
+     * Without any values, Fleet's upgrade keeps the previous ones. So a HelmOp that has had values gets an empty {@code global}. If the
+     * chart's schema refuses that and nothing else, it has passed the defaults, and is skipped for this spec.
      *
      * @param secretVersion changes with its Secret; empty without one
      * @param present the manager's HelmOp, or an empty object
      */
-    ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion, JsonNode present) {
-        ObjectNode object = helmOp(release, values);
+    ObjectNode helmOp(ReleaseSpec release, String valuesKey, String secretVersion, JsonNode present, List<ObjectNode> deployments) {
+        ObjectNode object = helmOp(release, release.values(), valuesKey);
         ObjectNode spec = object.withObjectProperty("spec");
-        String digest = Owner.digest(spec + secretVersion);
-        if (hasValues(present)
-                && !hasValues(object)
-                && !present.at("/spec/labels").path(SPEC).asText().equals(digest)) {
-            // Kubernetes replaces a list whole. Elsewhere it turns an emptied map into null, which removes the chart's
-            // defaults.
+        Predicate<JsonNode> isPresent = one -> present.at("/spec/labels").path(SPEC).asText().equals(Owner.digest(one + secretVersion));
+        if (hasValues(present) && !hasValues(object) && !isPresent.test(spec)) {
             spec.withObject(TARGET_VALUES).putObject("global");
-            digest = Owner.digest(spec + secretVersion);
+            ObjectNode unchecked = spec.deepCopy();
+            unchecked.withObjectProperty("helm").put("skipSchemaValidation", true);
+            if (isPresent.test(unchecked) || (isPresent.test(spec) && FleetStatus.refusesOnlyGlobal(present, deployments))) {
+                spec.setAll(unchecked);
+            }
         }
+        String digest = Owner.digest(spec + secretVersion);
         spec.putObject("labels").put(SPEC, digest);
         return object;
+    }
+
+    private static boolean hasEmptyMap(JsonNode values) {
+        return values.isObject() && (values.isEmpty() || values.valueStream().anyMatch(FleetObjects::hasEmptyMap));
     }
 
     private static boolean hasValues(JsonNode helmOp) {
@@ -67,7 +73,7 @@ final class FleetObjects {
         return owner.name(id) + "-values";
     }
 
-    private ObjectNode helmOp(ReleaseSpec release, Values values) {
+    private ObjectNode helmOp(ReleaseSpec release, Values values, String valuesKey) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
         ChartRef chart = release.chart();
@@ -86,8 +92,10 @@ final class FleetObjects {
         } else if (chart.isPlainHttp()) {
             spec.put("helmSecretName", secretName(release.id()));
         }
-        if (!values.withoutSecrets().isEmpty()) {
-            helm.set("values", values.withoutSecrets());
+        ObjectNode plain = values.withoutSecrets();
+        if (!plain.isEmpty()) {
+            // Kubernetes replaces a list whole. Elsewhere it turns an emptied map into null, which removes defaults.
+            spec.withObject(hasEmptyMap(plain) ? TARGET_VALUES : "/helm/values").setAll(plain);
         }
         if (!values.secrets().isEmpty()) {
             String secret = secretName(release.id());
@@ -100,17 +108,17 @@ final class FleetObjects {
                     .putObject("secretKeyRef")
                     .put("name", secret)
                     .put("namespace", release.namespace())
-                    .put("key", VALUES_KEY);
+                    .put("key", valuesKey);
         }
         return object;
     }
 
     /** Has the secret values, which Fleet copies to the cluster, and the choice of plain HTTP. Empty if the release needs neither. */
-    Optional<ObjectNode> secret(ReleaseSpec release, Values values) {
+    Optional<ObjectNode> secret(ReleaseSpec release, Values values, String valuesKey) {
         ObjectNode secret = KubeKind.SECRET.object(workspace, secretName(release.id()), owner.labels());
         ObjectNode data = secret.putObject("data");
         if (!values.secrets().isEmpty()) {
-            data.put(VALUES_KEY, Values.base64(values.secrets().toString()));
+            data.put(valuesKey, Values.base64(values.secrets().toString()));
         }
         if (release.chart().isPlainHttp() && release.chart().credentials().isEmpty()) {
             data.put(PLAIN_HTTP_KEY, Values.base64("true"));

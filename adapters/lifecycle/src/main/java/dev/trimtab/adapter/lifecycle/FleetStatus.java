@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
@@ -15,6 +16,12 @@ final class FleetStatus {
 
     /** Counts the changes of the Secrets that Fleet copies to the cluster. */
     private static final String COPIES = "downstreamResourcesGeneration";
+
+    private static final Pattern OLD_COPY = Pattern.compile("key values\\S* is missing from secret ");
+
+    /** In the words of Helm 4 and of Helm 3. */
+    private static final Pattern ONLY_GLOBAL = Pattern.compile("following chart\\(s\\):\\s+\\S+:\\s+- "
+            + "(at '': additional properties 'global'|\\(root\\): Additional property global is) not allowed\\s*$");
 
     private FleetStatus() {}
 
@@ -46,6 +53,11 @@ final class FleetStatus {
                         refusal(source).stream(),
                         own(source, deployments).stream().flatMap(deployment -> error(deployment).stream()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether the chart's schema refuses the value {@code global}, and nothing else. */
+    static boolean refusesOnlyGlobal(JsonNode source, List<ObjectNode> deployments) {
+        return failures(source, deployments).stream().anyMatch(ONLY_GLOBAL.asPredicate());
     }
 
     /** Whether the agent reports Helm's revision 1. A release that it has taken over has a later one. */
@@ -86,6 +98,9 @@ final class FleetStatus {
     private static ReleaseStatus of(JsonNode deployment, String running) {
         JsonNode status = deployment.path("status");
         Optional<String> error = error(deployment);
+        if (error.filter(OLD_COPY.asPredicate()).isPresent()) {
+            return new ReleaseStatus(Health.PROGRESSING, "", "Fleet has not copied the secret values to the cluster yet");
+        }
         if (error.isPresent()) {
             return new ReleaseStatus(Health.FAILED, "", error.get());
         }

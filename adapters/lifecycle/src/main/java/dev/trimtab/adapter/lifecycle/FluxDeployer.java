@@ -69,9 +69,7 @@ final class FluxDeployer implements Deployer {
             }
         }
         if (!destination.hasApiServer()) {
-            ReleaseStatus status =
-                    unpushed.isEmpty() ? ReleaseStatus.UNREADABLE : new ReleaseStatus(Health.UNKNOWN, "", "");
-            releases.forEach(release -> statuses.putIfAbsent(release, status));
+            releases.forEach(release -> statuses.putIfAbsent(release, unpushed.isEmpty() ? committed(release) : new ReleaseStatus(Health.UNKNOWN, "", "")));
             return new Observation(Observation.Connection.UNKNOWN, null, problem, statuses);
         }
         if (problem instanceof BackendRefusedException refusal) {
@@ -80,6 +78,10 @@ final class FluxDeployer implements Deployer {
                     : status);
         }
         return new Observation(Observation.Connection.ONLINE, Instant.now(), problem, statuses);
+    }
+
+    private static ReleaseStatus committed(ReleaseSpec release) {
+        return release.values().secrets().isEmpty() ? ReleaseStatus.UNREADABLE : ReleaseStatus.SECRETS_NOT_SENT;
     }
 
     private void listLeftBehind(ReleaseLedger.At ledger) {

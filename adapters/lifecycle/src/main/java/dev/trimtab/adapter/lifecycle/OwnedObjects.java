@@ -63,12 +63,17 @@ final class OwnedObjects {
         }
     }
 
+    /** Whether one of {@link #rest} was last written as this. */
+    boolean wasPut(ObjectNode wanted) {
+        return find(name(wanted)).filter(held -> held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(Owner.digest(wanted.toString()))).isPresent();
+    }
+
     Held put(ObjectNode wanted) throws BackendException {
+        boolean wasPut = wasPut(wanted);
         String digest = Owner.digest(wanted.toString());
         wanted.withObject("/metadata/labels").put(Owner.DIGEST, digest);
         ObjectNode held = unclaimed.remove(name(wanted));
-        if (held != null
-                && held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(digest)) {
+        if (held != null && wasPut) {
             if (CONTENT.stream().allMatch(member -> contains(held.path(member), wanted.path(member)))) {
                 return new Held(held, false, false);
             }
@@ -84,10 +89,10 @@ final class OwnedObjects {
         return new Held(client.apply(kind, wanted), false, true);
     }
 
-    /** The server adds defaults. */
+    /** The server adds defaults. It may turn an emptied map into null, which is not the same to Helm. */
     static boolean contains(JsonNode held, JsonNode wanted) {
         return wanted.isObject()
-                ? wanted.propertyStream().allMatch(member -> contains(held.path(member.getKey()), member.getValue()))
+                ? !held.isNull() && wanted.propertyStream().allMatch(member -> contains(held.path(member.getKey()), member.getValue()))
                 : wanted.isMissingNode() || Values.areSame(held, wanted);
     }
 

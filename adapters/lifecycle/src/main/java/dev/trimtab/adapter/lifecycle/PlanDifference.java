@@ -39,7 +39,9 @@ final class PlanDifference {
                 lines.add(running.get());
             } else if (was == null) {
                 lines.add("install " + name(release) + ": " + release.chart().name() + " " + release.version()
-                        + takeover(after));
+                        + takeover(after, release));
+            } else if (after != null && after.destination().reinstalls(was, release)) {
+                lines.add("uninstall " + name(release) + ", and install it anew" + takeover(after, release));
             } else if (!was.chart().name().equals(release.chart().name())) {
                 lines.add("replace " + name(release) + " by " + release.chart().name() + " " + release.version());
             } else if (!was.version().equals(release.version())) {
@@ -53,12 +55,12 @@ final class PlanDifference {
         return String.join("\n", lines);
     }
 
-    private static String takeover(@Nullable ClusterPlan plan) {
+    private static String takeover(@Nullable ClusterPlan plan, ReleaseSpec release) {
         if (plan == null || plan.destination().place().equals(Destination.HELM)) {
             return "";
         }
         return ". If the cluster has a release of that name, " + (isFleet(plan) ? "Fleet" : "Flux")
-                + " takes it over, and an undo does not bring back what runs now";
+                + " takes it over, and an undo does not bring back what runs now" + (isFleet(plan) && release.values().all().isEmpty() ? ". As you give no values, that release keeps its own" : "");
     }
 
     private static String pause(@Nullable ClusterPlan plan) {

@@ -81,7 +81,7 @@ final class ReleaseEffects {
                     continue;
                 }
                 if (stays && next.isPresent()) {
-                    replace(cluster, release, next.get());
+                    replace(cluster, was.destination(), release, next.get());
                 } else if (isDelegated(was) && !isDeleted(cluster, was, release)) {
                     paused.add(List.of(cluster, release.id()));
                 } else if (!deployment.policy().keeps() && !policy.keeps() && isDeleted(cluster, was, release)) {
@@ -106,8 +106,11 @@ final class ReleaseEffects {
         return !plan.destination().place().equals(Destination.HELM);
     }
 
-    private void replace(String cluster, ReleaseSpec was, ReleaseSpec now) {
-        if (!was.chart().name().equals(now.chart().name())) {
+    private void replace(String cluster, Destination place, ReleaseSpec was, ReleaseSpec now) {
+        if (place.reinstalls(was, now)) {
+            String text = "uninstalls the release " + ReleaseSpec.title(was.id()) + " with the volume claims of its chart, and installs it anew from " + (now.chart().isGit() ? "Git" : "a chart repository");
+            found.add(new Effect(cluster, was.id(), Kind.REPLACE, text)); // unlike an uninstall, it cannot be deferred
+        } else if (!was.chart().name().equals(now.chart().name())) {
             String text =
                     "replaces the chart %s of the release %s by %s, which deletes its other objects and volume claims"
                             .formatted(

@@ -198,23 +198,6 @@ final class Values {
         return node.isMissingNode() || node.isNull();
     }
 
-    /** Removes the layers' secrets from a backend's message, which may quote them as they are, in JSON or in Base64. */
-    static String redact(String message, List<JsonNode> layers) {
-        List<String> spellings = layers.stream()
-                .flatMap(layer -> layer.findValuesAsText("secret").stream())
-                .flatMap(secret -> {
-                    String quoted = TextNode.valueOf(secret).toString();
-                    return Stream.concat(
-                            Stream.of(secret, quoted.substring(1, quoted.length() - 1), base64(secret)),
-                            secret.lines());
-                })
-                .filter(spelling -> !spelling.isBlank())
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote)
-                .toList();
-        return spellings.isEmpty() ? message : message.replaceAll(String.join("|", spellings), "(secret)");
-    }
-
     static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }

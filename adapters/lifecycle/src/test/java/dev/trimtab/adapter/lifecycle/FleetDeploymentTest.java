@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The method {@code fleet} against simulated clusters, and what is common to all methods. */
 final class FleetDeploymentTest {
+    private static final String VALUE = "/bundle[name=hello]/release[name=hello]/value[path=a]";
+    private static final String NO_GLOBAL = "- at '': additional properties 'global' not allowed";
+
     private final SimulatedClusters clusters = new SimulatedClusters(3);
     private final MemoryStore manager = clusters.server().store();
 
@@ -252,7 +255,7 @@ final class FleetDeploymentTest {
                 .asText();
         JsonNode secret =
                 manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).orElseThrow();
-        assertThat(Base64.getDecoder().decode(secret.at("/data/values.yaml").asText()))
+        assertThat(Base64.getDecoder().decode(secret.path("data").elements().next().asText()))
                 .asString()
                 .isEqualTo("{\"a\":{\"key\":\"hunter2\"}}");
         assertThat(helmOp("edge-01").toString() + context.storage().read("") + adapter.reported())
@@ -295,6 +298,51 @@ final class FleetDeploymentTest {
                 .as("where Kubernetes turns {} into null")
                 .isFalse();
         adapter.expectOn("edge-01", "health=ready");
+    }
+
+    @Test
+    void refusedChangeOfOnlyASecretFailsAndIsNeverQuoted() {
+        clusters.fleet().setSchema(values -> values.contains("WRONG") ? "- WRONG is too short" : "");
+        adapter.update(VALUE, "{'secret':'first'}");
+        await().until(() -> helmOp("edge-01").at("/spec/helm").has("valuesFrom"));
+        clusters.fleet().reconcileAll();
+
+        adapter.update(VALUE, "{'secret':'WRONG'}");
+
+        await().until(() -> adapter.reported().contains("(secret) is too short"));
+        clusters.names().forEach(cluster -> adapter.expectOn(cluster, "health=failed"));
+        clusters.fleet().setSchema(_ -> "- WRONG was refused late");
+        adapter.update(VALUE, "{'secret':'third'}");
+        adapter.expectOn("edge-01", "(secret) was refused late");
+        assertThat(adapter.reported()).doesNotContain("WRONG");
+    }
+
+    @Test
+    void emptiedMapDoesNotBecomeNull() {
+        adapter.update(VALUE, "{'json':'{\\'cpu\\':2}'}");
+        await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("cpu"));
+
+        adapter.update(VALUE, "{'json':'{}'}");
+
+        await().until(() -> clusters.fleet().values("edge-01", "hello/hello").equals("{\"a\":{}}"));
+        assertThat(helmOp("edge-01").at("/metadata/generation").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void lastValueGoesAlthoughTheSchemaForbidsGlobalButNotIfItIsRequired() {
+        clusters.fleet().setSchema(values -> values.contains("global") ? "- at '': missing property 'a'\n" + NO_GLOBAL : "");
+        adapter.update(VALUE, "{'text':'debug'}");
+        await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("debug"));
+        adapter.delete(VALUE);
+        adapter.expectOn("edge-01", "health=failed", "missing property");
+
+        clusters.fleet().setSchema(values -> values.contains("global") ? NO_GLOBAL : "");
+        clusters.fleet().reconcileAll();
+
+        await().until(() -> !clusters.fleet().values("edge-01", "hello/hello").contains("debug"));
+        adapter.expectOn("edge-01", "health=ready");
+        adapter.update(VALUE, "{'text':'again'}");
+        await().until(() -> !helmOp("edge-01").at("/spec/helm").has("skipSchemaValidation"));
     }
 
     @Test

@@ -73,7 +73,7 @@ final class GitDeploymentTest {
                         .at("/spec/values/greeting")
                         .asText())
                 .isEqualTo("no: #1");
-        adapter.expectOn("blind", "health=unknown", "without credentials");
+        adapter.expectOn("blind", "health=unknown", "without credentials", "secret values are not sent");
         assertThat(adapter.get("/trimtab-adapter:accounting")).contains("Secret values are not sent");
     }
 
