@@ -101,8 +101,7 @@ final class ChangeTracker {
         if (status == null || status.health() == Health.UNKNOWN) {
             return Optional.ofNullable(seen.problem());
         }
-        String reason = "the release '" + release.name() + "' is " + status.health() + ": "
-                + status.message();
+        String reason = "the release '" + release.name() + "' is " + status.health() + ": " + status.message();
         return switch (status.health()) {
             case FAILED -> Optional.of(new BackendRefusedException(reason));
             case DRIFTED -> Optional.of(new BackendUnavailableException(reason));

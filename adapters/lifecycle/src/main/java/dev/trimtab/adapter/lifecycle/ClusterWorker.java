@@ -157,7 +157,7 @@ final class ClusterWorker {
     private Observation converge(ClusterPlan wanted) throws BackendException {
         Deployer deployer = deployer(wanted.destination());
         redactor.remember(wanted.releases());
-Observation seen = redactor.redact(deployer.converge(wanted.destination(), wanted.releases()));
+        Observation seen = redactor.redact(deployer.converge(wanted.destination(), wanted.releases()));
         shared.state().leftBehind("cluster", name, deployer.leftBehind());
         return shared.ledger()
                 .at(name, wanted.destination())

@@ -312,8 +312,15 @@ final class ConfigRepo {
         }
     }
 
+    /** JGit can swallow an interrupt during a push, and then waits minutes for the answer to a pack that it has not sent. */
     void close() {
-        loop.stop();
-        loop.join();
+        Thread end = Thread.startVirtualThread(loop::join);
+        try {
+            do {
+                loop.stop();
+            } while (!end.join(Duration.ofSeconds(1)));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

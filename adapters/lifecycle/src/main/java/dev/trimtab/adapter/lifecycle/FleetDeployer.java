@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.lifecycle;
 
-import java.util.UUID;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +130,8 @@ final class FleetDeployer implements Deployer {
                 ledger.ids().forEach(id -> rest.remove(owner.name(id)));
             }
             leftBehind = rest.stream()
-                    .map(name -> (helmOps.rest().contains(name) ? "HelmOp " : "GitRepo ") + workspace + "/" + name + " (deleting it uninstalls its release, with the volume claims)")
+                    .map(name -> (helmOps.rest().contains(name) ? "HelmOp " : "GitRepo ") + workspace + "/" + name
+                            + " (deleting it uninstalls its release, with the volume claims)")
                     .toList();
         }
 
@@ -153,7 +154,7 @@ final class FleetDeployer implements Deployer {
                 Values values = release.values();
                 requirePlainHttpInLogin(release.chart());
                 String key = valuesKey(release, values);
-ObjectNode wantedSecret = objects.secret(release, values, key).orElse(null);
+                ObjectNode wantedSecret = objects.secret(release, values, key).orElse(null);
                 OwnedObjects.Held secret = wantedSecret == null ? null : secrets.put(wantedSecret);
                 String secretVersion = secret == null
                         ? ""
@@ -190,7 +191,9 @@ ObjectNode wantedSecret = objects.secret(release, values, key).orElse(null);
             return secrets.find(objects.secretName(release.id())).stream()
                     .flatMap(held -> held.path("data").propertyStream())
                     .map(Map.Entry::getKey)
-                    .filter(key -> objects.secret(release, values, key).filter(secrets::wasPut).isPresent())
+                    .filter(key -> objects.secret(release, values, key)
+                            .filter(secrets::wasPut)
+                            .isPresent())
                     .findFirst()
                     .orElseGet(() -> "values-" + UUID.randomUUID() + ".yaml");
         }
@@ -222,10 +225,7 @@ ObjectNode wantedSecret = objects.secret(release, values, key).orElse(null);
             return old != null
                             && status.health() == Health.FAILED
                             && old.words().contains(status.message())
-                    ? new ReleaseStatus(
-                            Health.PROGRESSING,
-                            "",
-                            "Fleet still shows the failure from before the change")
+                    ? new ReleaseStatus(Health.PROGRESSING, "", "Fleet still shows the failure from before the change")
                     : status;
         }
     }

@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.lifecycle;
 
-import java.util.function.Predicate;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Fleet's objects for releases and groups. Each HelmOp and GitRepo has one cluster as its target: Trimtab runs the waves itself. */
 final class FleetObjects {
@@ -41,15 +41,22 @@ final class FleetObjects {
      * @param secretVersion changes with its Secret; empty without one
      * @param present the manager's HelmOp, or an empty object
      */
-    ObjectNode helmOp(ReleaseSpec release, String valuesKey, String secretVersion, JsonNode present, List<ObjectNode> deployments) {
+    ObjectNode helmOp(
+            ReleaseSpec release,
+            String valuesKey,
+            String secretVersion,
+            JsonNode present,
+            List<ObjectNode> deployments) {
         ObjectNode object = helmOp(release, release.values(), valuesKey);
         ObjectNode spec = object.withObjectProperty("spec");
-        Predicate<JsonNode> isPresent = one -> present.at("/spec/labels").path(SPEC).asText().equals(Owner.digest(one + secretVersion));
+        Predicate<JsonNode> isPresent =
+                one -> present.at("/spec/labels").path(SPEC).asText().equals(Owner.digest(one + secretVersion));
         if (hasValues(present) && !hasValues(object) && !isPresent.test(spec)) {
             spec.withObject(TARGET_VALUES).putObject("global");
             ObjectNode unchecked = spec.deepCopy();
             unchecked.withObjectProperty("helm").put("skipSchemaValidation", true);
-            if (isPresent.test(unchecked) || (isPresent.test(spec) && FleetStatus.refusesOnlyGlobal(present, deployments))) {
+            if (isPresent.test(unchecked)
+                    || (isPresent.test(spec) && FleetStatus.refusesOnlyGlobal(present, deployments))) {
                 spec.setAll(unchecked);
             }
         }

@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.lifecycle;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,7 +99,8 @@ final class FleetStatus {
         JsonNode status = deployment.path("status");
         Optional<String> error = error(deployment);
         if (error.filter(OLD_COPY.asPredicate()).isPresent()) {
-            return new ReleaseStatus(Health.PROGRESSING, "", "Fleet has not copied the secret values to the cluster yet");
+            return new ReleaseStatus(
+                    Health.PROGRESSING, "", "Fleet has not copied the secret values to the cluster yet");
         }
         if (error.isPresent()) {
             return new ReleaseStatus(Health.FAILED, "", error.get());

@@ -69,7 +69,8 @@ final class FluxDeployer implements Deployer {
             }
         }
         if (!destination.hasApiServer()) {
-            releases.forEach(release -> statuses.putIfAbsent(release, unpushed.isEmpty() ? committed(release) : new ReleaseStatus(Health.UNKNOWN, "", "")));
+            releases.forEach(release -> statuses.putIfAbsent(
+                    release, unpushed.isEmpty() ? committed(release) : new ReleaseStatus(Health.UNKNOWN, "", "")));
             return new Observation(Observation.Connection.UNKNOWN, null, problem, statuses);
         }
         if (problem instanceof BackendRefusedException refusal) {

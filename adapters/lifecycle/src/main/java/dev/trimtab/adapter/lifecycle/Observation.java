@@ -29,7 +29,8 @@ record Observation(
 
     /** Whether a release is committed for a cluster whose status cannot be read, so that nothing more will be known. */
     boolean isHandedOn(ReleaseStatus status) {
-        return connection == Connection.UNKNOWN && (status.equals(ReleaseStatus.UNREADABLE) || status.equals(ReleaseStatus.SECRETS_NOT_SENT));
+        return connection == Connection.UNKNOWN
+                && (status.equals(ReleaseStatus.UNREADABLE) || status.equals(ReleaseStatus.SECRETS_NOT_SENT));
     }
 
     /** The cluster could not be read. */

@@ -65,7 +65,10 @@ final class OwnedObjects {
 
     /** Whether one of {@link #rest} was last written as this. */
     boolean wasPut(ObjectNode wanted) {
-        return find(name(wanted)).filter(held -> held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(Owner.digest(wanted.toString()))).isPresent();
+        return find(name(wanted))
+                .filter(held ->
+                        held.at("/metadata/labels").path(Owner.DIGEST).asText().equals(Owner.digest(wanted.toString())))
+                .isPresent();
     }
 
     Held put(ObjectNode wanted) throws BackendException {
@@ -92,7 +95,9 @@ final class OwnedObjects {
     /** The server adds defaults. It may turn an emptied map into null, which is not the same to Helm. */
     static boolean contains(JsonNode held, JsonNode wanted) {
         return wanted.isObject()
-                ? !held.isNull() && wanted.propertyStream().allMatch(member -> contains(held.path(member.getKey()), member.getValue()))
+                ? !held.isNull()
+                        && wanted.propertyStream()
+                                .allMatch(member -> contains(held.path(member.getKey()), member.getValue()))
                 : wanted.isMissingNode() || Values.areSame(held, wanted);
     }
 

@@ -60,7 +60,10 @@ final class PlanDifference {
             return "";
         }
         return ". If the cluster has a release of that name, " + (isFleet(plan) ? "Fleet" : "Flux")
-                + " takes it over, and an undo does not bring back what runs now" + (isFleet(plan) && release.values().all().isEmpty() ? ". As you give no values, that release keeps its own" : "");
+                + " takes it over, and an undo does not bring back what runs now"
+                + (isFleet(plan) && release.values().all().isEmpty()
+                        ? ". As you give no values, that release keeps its own"
+                        : "");
     }
 
     private static String pause(@Nullable ClusterPlan plan) {

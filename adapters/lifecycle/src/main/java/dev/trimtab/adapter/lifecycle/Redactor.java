@@ -19,7 +19,8 @@ final class Redactor {
     private static final int FORMER_MAX = 100;
 
     /** How Helm's schema check quotes a value. That may be a secret from before a restart. */
-    private static final Pattern REFUSED_VALUE = Pattern.compile("(?<=': )'.*'(?= does not match pattern| is not valid )");
+    private static final Pattern REFUSED_VALUE =
+            Pattern.compile("(?<=': )'.*'(?= does not match pattern| is not valid )");
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");
 
@@ -41,10 +42,15 @@ final class Redactor {
     }
 
     Observation redact(Observation seen) {
-        return new Observation(seen.connection(), seen.observed(), seen.problem(),
-                Map.copyOf(Maps.transformEntries(seen.releases(), (release, status) -> seen.isHandedOn(status)
-                        ? status
-                        : status.withMessage(redact(status.message(), secrets.get(release.id()))))));
+        return new Observation(
+                seen.connection(),
+                seen.observed(),
+                seen.problem(),
+                Map.copyOf(Maps.transformEntries(
+                        seen.releases(),
+                        (release, status) -> seen.isHandedOn(status)
+                                ? status
+                                : status.withMessage(redact(status.message(), secrets.get(release.id()))))));
     }
 
     /** For a message that is about this very spec. */
@@ -72,14 +78,18 @@ final class Redactor {
     }
 
     private static List<String> secretsOf(ReleaseSpec release) {
-        return release.layers().stream().flatMap(layer -> layer.findValuesAsText("secret").stream()).toList();
+        return release.layers().stream()
+                .flatMap(layer -> layer.findValuesAsText("secret").stream())
+                .toList();
     }
 
     /** A text as it is, and between the quotes of JSON, Go's JSON, Go, Helm's schema check and YAML. */
     private static Stream<String> quotations(String text) {
         String quoted = TextNode.valueOf(text).toString();
         String json = quoted.substring(1, quoted.length() - 1);
-        String go = UNPRINTABLE.matcher(json).replaceAll(found -> goEscape(found.group().codePointAt(0)));
+        String go = UNPRINTABLE
+                .matcher(json)
+                .replaceAll(found -> goEscape(found.group().codePointAt(0)));
         return Stream.of(
                 text,
                 json,

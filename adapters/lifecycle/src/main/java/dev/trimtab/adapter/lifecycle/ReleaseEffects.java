@@ -108,7 +108,9 @@ final class ReleaseEffects {
 
     private void replace(String cluster, Destination place, ReleaseSpec was, ReleaseSpec now) {
         if (place.reinstalls(was, now)) {
-            String text = "uninstalls the release " + ReleaseSpec.title(was.id()) + " with the volume claims of its chart, and installs it anew from " + (now.chart().isGit() ? "Git" : "a chart repository");
+            String text = "uninstalls the release " + ReleaseSpec.title(was.id())
+                    + " with the volume claims of its chart, and installs it anew from "
+                    + (now.chart().isGit() ? "Git" : "a chart repository");
             found.add(new Effect(cluster, was.id(), Kind.REPLACE, text)); // unlike an uninstall, it cannot be deferred
         } else if (!was.chart().name().equals(now.chart().name())) {
             String text =

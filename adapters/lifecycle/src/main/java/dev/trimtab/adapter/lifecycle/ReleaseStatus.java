@@ -21,7 +21,8 @@ record ReleaseStatus(
         boolean isRetried) {
     static final ReleaseStatus UNREADABLE = new ReleaseStatus(
             Health.UNKNOWN, "", "committed; without credentials, the cluster's status cannot be read");
-    static final ReleaseStatus SECRETS_NOT_SENT = UNREADABLE.withMessage(UNREADABLE.message + ", and secret values are not sent: update the release's Secret yourself");
+    static final ReleaseStatus SECRETS_NOT_SENT = UNREADABLE.withMessage(
+            UNREADABLE.message + ", and secret values are not sent: update the release's Secret yourself");
 
     ReleaseStatus(Health health, String runningVersion, String message) {
         this(health, runningVersion, message, null, false);

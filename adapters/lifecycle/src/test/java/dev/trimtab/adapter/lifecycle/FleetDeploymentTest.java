@@ -255,7 +255,8 @@ final class FleetDeploymentTest {
                 .asText();
         JsonNode secret =
                 manager.get(KubeKind.SECRET, FleetStandIn.WORKSPACE, name).orElseThrow();
-        assertThat(Base64.getDecoder().decode(secret.path("data").elements().next().asText()))
+        assertThat(Base64.getDecoder()
+                        .decode(secret.path("data").elements().next().asText()))
                 .asString()
                 .isEqualTo("{\"a\":{\"key\":\"hunter2\"}}");
         assertThat(helmOp("edge-01").toString() + context.storage().read("") + adapter.reported())
@@ -330,7 +331,8 @@ final class FleetDeploymentTest {
 
     @Test
     void lastValueGoesAlthoughTheSchemaForbidsGlobalButNotIfItIsRequired() {
-        clusters.fleet().setSchema(values -> values.contains("global") ? "- at '': missing property 'a'\n" + NO_GLOBAL : "");
+        clusters.fleet()
+                .setSchema(values -> values.contains("global") ? "- at '': missing property 'a'\n" + NO_GLOBAL : "");
         adapter.update(VALUE, "{'text':'debug'}");
         await().until(() -> clusters.fleet().values("edge-01", "hello/hello").contains("debug"));
         adapter.delete(VALUE);

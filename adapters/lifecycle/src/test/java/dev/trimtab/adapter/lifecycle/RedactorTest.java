@@ -9,9 +9,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class RedactorTest {
     @ParameterizedTest
-    @ValueSource(strings = {"a'b\"&\\c", "a\\'b\"&\\\\c", "a'b\\\"\\u0026\\\\c", "a''b\"&\\c", "a\\\\'b\\\"&\\\\\\\\c", "x\\u00a0y"})
+    @ValueSource(
+            strings = {
+                "a'b\"&\\c",
+                "a\\'b\"&\\\\c",
+                "a'b\\\"\\u0026\\\\c",
+                "a''b\"&\\c",
+                "a\\\\'b\\\"&\\\\\\\\c",
+                "x\\u00a0y"
+            })
     void quotedSecretIsRemoved(String spelling) {
-        assertThat(Redactor.redact("got " + spelling, List.of("a'b\"&\\c", "x\u00a0y"))).isEqualTo("got (secret)");
+        assertThat(Redactor.redact("got " + spelling, List.of("a'b\"&\\c", "x\u00a0y")))
+                .isEqualTo("got (secret)");
     }
 
     @Test

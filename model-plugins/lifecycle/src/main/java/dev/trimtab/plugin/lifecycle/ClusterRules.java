@@ -171,21 +171,21 @@ final class ClusterRules {
                 checkHolds(cluster, placement, steps.getFirst());
                 checkDowngrade(cluster, placement, steps);
             } else if (old != null) {
-                otherChart(old, placement).ifPresent(step -> checkHolds(cluster, placement, step));
+                otherChart(cluster, old, placement).ifPresent(step -> checkHolds(cluster, placement, step));
             }
         }
     }
 
-    private static Optional<Step> otherChart(Placement old, Placement placement) {
+    private static Optional<Step> otherChart(JsonNode cluster, Placement old, Placement placement) {
         return placement.releases().stream()
                 .flatMap(release -> old.releases().stream()
                         .filter(was -> old.namespace().equals(placement.namespace())
                                 && was.name().equals(release.name())
-                                && !was.chartName().equals(release.chartName()))
+                                && !was.chartOn(cluster).equals(release.chartOn(cluster)))
                         .map(was -> new Step(
                                 "the release '" + release.name() + "'",
-                                "the chart " + was.chartName(),
-                                release.chartName())))
+                                "the chart " + was.chartOn(cluster),
+                                release.chartOn(cluster))))
                 .findFirst();
     }
 

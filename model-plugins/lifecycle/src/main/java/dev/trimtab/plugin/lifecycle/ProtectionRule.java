@@ -51,7 +51,7 @@ final class ProtectionRule {
         after.placements(cluster)
                 .forEach(placement -> placement
                         .releases()
-                        .forEach(release -> charts.put(id(placement, release), chart(cluster, release))));
+                        .forEach(release -> charts.put(id(placement, release), release.chartOn(cluster))));
         return charts;
     }
 
@@ -66,17 +66,12 @@ final class ProtectionRule {
         Path guarded = isProtected(cluster) ? path("cluster", name) : path("deployment", placement.name());
         for (Release release : placement.releases()) {
             String chart = staying.get(id(placement, release));
-            if (chart == null ? !keeps : !chart.equals(chart(cluster, release))) {
+            if (chart == null ? !keeps : !chart.equals(release.chartOn(cluster))) {
                 lost.computeIfAbsent(guarded, _ -> new ArrayList<>())
                         .add((chart == null ? "uninstall" : "replace the chart of") + " the release "
                                 + id(placement, release) + " on the cluster '" + name + "'");
             }
         }
-    }
-
-    /** Fleet installs a release anew when its chart moves between a repository and Git. */
-    private static String chart(JsonNode cluster, Release release) {
-        return release.chartName() + (cluster.path("method").asText().equals("fleet") && release.isFromSource() ? " from Git" : "");
     }
 
     /** A cluster whose releases get there in another way is cleared first. */

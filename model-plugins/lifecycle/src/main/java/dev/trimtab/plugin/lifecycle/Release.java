@@ -24,6 +24,11 @@ public record Release(String name, JsonNode chart, String chartVersion, List<Jso
         return !chart.has("repository");
     }
 
+    /** At Fleet, the same chart from Git counts as another one: the release is installed anew. */
+    String chartOn(JsonNode cluster) {
+        return chartName() + (cluster.path("method").asText().equals("fleet") && isFromSource() ? " from Git" : "");
+    }
+
     public boolean upgradesCrds() {
         return chart.path("crds").asText().equals("upgrade");
     }

@@ -1,11 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.core.target.TargetSettings;
-import dev.trimtab.core.target.catalog.TargetCatalog;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Optional;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -15,15 +9,21 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the warnings of an uncommitted change and the values that it leaves without effect, as one principal may read them. Source: ADR 127. */
 record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffects effects, Authorizer authorizer) {
@@ -42,7 +42,8 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 .filter(part -> part.migrated().isEmpty())
                 .map(part -> new Change(part.before(), part.after()))
                 .toList();
-        return of(command.principal(), rendered, changes, command.isUndoAtBackends()).withWarnings(ofWholeTargets(command.principal(), parts));
+        return of(command.principal(), rendered, changes, command.isUndoAtBackends())
+                .withWarnings(ofWholeTargets(command.principal(), parts));
     }
 
     /** No adapter previews a target that is added or removed. */
@@ -58,13 +59,17 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
             if (!mayRead.test(Path.parse("/system/targets/target[name=" + target + "]"))) {
                 continue;
             }
-            Optional<TargetSettings> before = catalog.find(target, system.tip().getRootNode().dataBefore());
-            Optional<TargetSettings> after = catalog.find(target, system.tip().getRootNode().dataAfter());
+            Optional<TargetSettings> before =
+                    catalog.find(target, system.tip().getRootNode().dataBefore());
+            Optional<TargetSettings> after =
+                    catalog.find(target, system.tip().getRootNode().dataAfter());
             if (before.isEmpty() && adapters(after).findAny().isPresent()) {
-                warnings.add(target + ": A new target has no preview. Its adapter may take over objects or releases of the same names,"
+                warnings.add(target
+                        + ": A new target has no preview. Its adapter may take over objects or releases of the same names,"
                         + " and an undo may not restore them. For a preview, add the target first.");
             } else if (after.isEmpty() && adapters(before).anyMatch(adapter -> !adapter.deletesOnRemoval())) {
-                warnings.add(target + ": Without 'on-removal: delete', the objects that its adapter has written stay in effect.");
+                warnings.add(target
+                        + ": Without 'on-removal: delete', the objects that its adapter has written stay in effect.");
             }
         }
         return warnings;
@@ -72,7 +77,8 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
 
     /** The backends whose settings show that they are adapters. */
     private static Stream<ConnectionSettings> adapters(Optional<TargetSettings> target) {
-        return target.stream().flatMap(settings -> settings.backends().values().stream())
+        return target.stream()
+                .flatMap(settings -> settings.backends().values().stream())
                 .filter(backend -> backend.adapter() != null || backend.deletesOnRemoval());
     }
 

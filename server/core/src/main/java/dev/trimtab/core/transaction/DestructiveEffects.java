@@ -97,7 +97,10 @@ final class DestructiveEffects {
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
             if (backends.mayHaveEffects(target) && dropped.stream().anyMatch(path -> mayCover(path, target))) {
-                effects.put(target, backends.ofRemoval(view.snapshot(), command.isUndoAtBackends(), command.confirmation() != null));
+                effects.put(
+                        target,
+                        backends.ofRemoval(
+                                view.snapshot(), command.isUndoAtBackends(), command.confirmation() != null));
             }
         }
         return effects;

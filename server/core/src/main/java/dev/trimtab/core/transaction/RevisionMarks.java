@@ -1,6 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.target.ConnectionSettings;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -14,6 +13,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Jumps;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -83,8 +83,11 @@ public final class RevisionMarks implements AdmissionCheck {
         }
         List<RecordChange> records = new ArrayList<>();
         write.removedSettings().stream()
-                .filter(settings -> settings.backends().values().stream().anyMatch(ConnectionSettings::deletesOnRemoval))
-                .forEach(settings -> markRemoval(settings.target(), write.command().isUndoAtBackends()).ifPresent(records::add));
+                .filter(settings ->
+                        settings.backends().values().stream().anyMatch(ConnectionSettings::deletesOnRemoval))
+                .forEach(settings -> markRemoval(
+                                settings.target(), write.command().isUndoAtBackends())
+                        .ifPresent(records::add));
         if (write.command().isUndoAtBackends()) {
             records.addAll(markRevisions(write));
         }
@@ -93,7 +96,9 @@ public final class RevisionMarks implements AdmissionCheck {
 
     private Optional<RecordChange> markRemoval(TargetId target, boolean isUndo) {
         Optional<Table.Row<String>> stored = undoneTargets.find(target.value());
-        return isUndo ? Optional.of(undoneTargets.change(target.value(), stored, Optional.of("undo"))) : stored.map(Table.Row::removal);
+        return isUndo
+                ? Optional.of(undoneTargets.change(target.value(), stored, Optional.of("undo")))
+                : stored.map(Table.Row::removal);
     }
 
     /** For a removed target whose objects are to be deleted. */

@@ -148,7 +148,8 @@ public interface Backend extends AutoCloseable {
      * @param deletes whether it deletes the target's objects first
      * @param isUndo whether an undo has removed the target, so that adopted objects stay
      */
-    default void release(long term, boolean deletes, boolean isUndo) throws BackendRefusedException, BackendUnavailableException {}
+    default void release(long term, boolean deletes, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {}
 
     /**
      * The options that an adapter announces.

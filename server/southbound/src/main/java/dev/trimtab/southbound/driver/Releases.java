@@ -254,7 +254,10 @@ public final class Releases implements AutoCloseable {
     private void tell(AdapterRecord removed, Backend adapter) throws BackendUnavailableException {
         try {
             boolean deletes = deletes(removed);
-adapter.release(removed.removalTerm(), deletes, deletes && new RevisionMarks(store, targets).isRemovedByUndo(removed.target()));
+            adapter.release(
+                    removed.removalTerm(),
+                    deletes,
+                    deletes && new RevisionMarks(store, targets).isRemovedByUndo(removed.target()));
         } catch (BackendRefusedException e) {
             throw new BackendUnavailableException(
                     "the removed target " + removed.target() + " is not released: " + e.getMessage());

@@ -140,8 +140,13 @@ public final class Changes {
      * @return {@code result}, which stands
      */
     CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
-        if (options.undoIfRefused() && result.index() > 0 && !backends.await(result, options.patience().orElseThrow(), principal).isComplete()) {
-            return result.withNotices(result.notices().withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction " + result.index() + " later, it is not undone"));
+        if (options.undoIfRefused()
+                && result.index() > 0
+                && !backends.await(result, options.patience().orElseThrow(), principal)
+                        .isComplete()) {
+            return result.withNotices(result.notices()
+                    .withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction "
+                            + result.index() + " later, it is not undone"));
         }
         return result;
     }

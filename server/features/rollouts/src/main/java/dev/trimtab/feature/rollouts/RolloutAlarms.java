@@ -87,7 +87,7 @@ record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) 
                 Optional.ofNullable(instance.ended())
                         .filter(ended ->
                                 !progress.isCancelled() && clock.instant().isBefore(ended.plus(REMEMBERED)))
-.filter(_ -> !hasLostItsTarget(progress))
+                        .filter(_ -> !hasLostItsTarget(progress))
                         .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
             case RUNNING, GOING_BACK ->
                 unplannedWait(instance)
@@ -98,7 +98,11 @@ record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) 
     }
 
     private boolean hasLostItsTarget(Progress progress) {
-        return progress.isOfBundle() && progress.rollout().filter(rollout -> targets.settings(new TargetId(rollout.target())).isEmpty()).isPresent();
+        return progress.isOfBundle()
+                && progress.rollout()
+                        .filter(rollout ->
+                                targets.settings(new TargetId(rollout.target())).isEmpty())
+                        .isPresent();
     }
 
     /** What it waits for, unless that is a person, a hold, a window or the soak time. */

@@ -56,7 +56,8 @@ public final class RolloutsFeature implements Feature {
                         .ifPresent(order -> subjects.supersessions.watch(open.id(), order)));
         orders = new Orders(kernel, subjects);
         all = new Rollouts(kernel, workflows, ownership, subjects);
-        alarms = List.of(new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.targets(), kernel.clock()));
+        alarms = List.of(
+                new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.targets(), kernel.clock()));
     }
 
     @Override

@@ -290,11 +290,12 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
-    public void release(long term, boolean deletes, boolean isUndo) throws BackendRefusedException, BackendUnavailableException {
+    public void release(long term, boolean deletes, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
         var change = new BackendChange(term, deletes ? List.of(Path.ROOT) : List.of(), List.of(), List.of());
-if (isUndo) {
-change = change.with(new BackendChange.Marks("", true, false, 0, List.of(), false, false));
-}
+        if (isUndo) {
+            change = change.with(new BackendChange.Marks("", true, false, 0, List.of(), false, false));
+        }
         try {
             call(request(change, true).toBuilder()
                     .addExtension(SetExtension.of(Release.getDefaultInstance()))

@@ -41,7 +41,8 @@ public final class BackendAlarms implements AlarmSource {
             "Check the login's rights and the device's storage. The server tries again every minute.");
     private static final AlarmType BEHIND = new AlarmType("backend-behind", "Look at what the backend is waiting for.");
     private static final AlarmType LEFT_BEHIND = new AlarmType(
-            "objects-left-behind", "Trimtab leaves them alone. Import them, or read the backend's list before you delete them: they may be in use.");
+            "objects-left-behind",
+            "Trimtab leaves them alone. Import them, or read the backend's list before you delete them: they may be in use.");
     private static final AlarmType OF_ADAPTER = new AlarmType(
             "system-fault", "The adapter has found this in a system behind it. See the adapter's manual.");
     /** There is doubt after each new connection, until the backend is compared. */
