@@ -51,7 +51,7 @@ final class ProtectionRule {
         after.placements(cluster)
                 .forEach(placement -> placement
                         .releases()
-                        .forEach(release -> charts.put(id(placement, release), release.chartName())));
+                        .forEach(release -> charts.put(id(placement, release), release.chartOn(cluster))));
         return charts;
     }
 
@@ -66,7 +66,7 @@ final class ProtectionRule {
         Path guarded = isProtected(cluster) ? path("cluster", name) : path("deployment", placement.name());
         for (Release release : placement.releases()) {
             String chart = staying.get(id(placement, release));
-            if (chart == null ? !keeps : !chart.equals(release.chartName())) {
+            if (chart == null ? !keeps : !chart.equals(release.chartOn(cluster))) {
                 lost.computeIfAbsent(guarded, _ -> new ArrayList<>())
                         .add((chart == null ? "uninstall" : "replace the chart of") + " the release "
                                 + id(placement, release) + " on the cluster '" + name + "'");
