@@ -30,6 +30,8 @@ final class Baseline {
 
     /** A document without a default slice is for 4G only, and stays so. */
     private boolean lacksDefault;
+    /** The key of the session that was first. Its slice need not be a default one while it stays first. */
+    private String leading;
 
     /** For each session that was moved, renamed or added, the key of the entry that it is made from; empty for none. */
     private final Map<String, String> origins = new TreeMap<>();
@@ -42,6 +44,7 @@ final class Baseline {
         entries = SessionEntry.of(stored);
         ambr = Fields.document(stored, "ambr");
         lacksDefault = BsonBoolean.TRUE.equals(stored.get("lacks_default"));
+        leading = Fields.text(stored, "leading");
         imported = new TreeSet<>(Fields.texts(stored, "imported"));
         Fields.array(stored, "origins")
                 .forEach(pair ->
@@ -57,6 +60,7 @@ final class Baseline {
                         new BsonArray(entries.stream().map(SessionEntry::alone).toList()))
                 .append("ambr", ambr)
                 .append("lacks_default", BsonBoolean.valueOf(lacksDefault))
+                .append("leading", new BsonString(leading))
                 .append("origins", pairs)
                 .append("imported", Fields.texts(List.copyOf(imported)));
     }
@@ -85,6 +89,7 @@ final class Baseline {
         }
         origins.values().retainAll(absent);
         entries = all;
+        leading = present.isEmpty() ? "" : present.getFirst().key();
         lacksDefault =
                 !present.isEmpty() && present.stream().map(SessionEntry::slice).noneMatch(Baseline::isDefault);
         ambr = Fields.document(document, "ambr");
@@ -121,8 +126,12 @@ final class Baseline {
             }
             slices.add(slice(ofSlice.getFirst()).append("session", edited));
         }
-        // The UDR aborts for a subscriber without a default slice.
-        if (!lacksDefault && !slices.isEmpty() && slices.stream().noneMatch(Baseline::isDefault)) {
+        // The UDR aborts for a subscriber without a default slice. In 5G, the default DNN is the first of such a slice.
+        if (!lacksDefault
+                && !slices.isEmpty()
+                && (slices.stream().noneMatch(Baseline::isDefault)
+                        || !SessionEntry.key(Subscriber.inOrder(sessions).getFirst())
+                                .equals(leading))) {
             slices.getFirst().put("default_indicator", BsonBoolean.TRUE);
         }
         return fields.append("slice", new BsonArray(slices));
@@ -192,7 +201,7 @@ final class Baseline {
                 .sliceOf(session);
     }
 
-    private static boolean isDefault(BsonDocument slice) {
+    static boolean isDefault(BsonDocument slice) {
         return BsonBoolean.TRUE.equals(slice.get("default_indicator"));
     }
 

@@ -5,6 +5,7 @@ import com.mongodb.client.model.ReplaceOneModel;
 import com.mongodb.client.model.ReplaceOptions;
 import com.mongodb.client.model.WriteModel;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
 import org.bson.json.JsonMode;
 import org.bson.json.JsonWriterSettings;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * server, and move with a dump of the database. They have no keys. Call {@link #save} before the subscribers are written.
  */
 final class Baselines {
-    private static final String COLLECTION = "trimtab_baselines";
+    static final String COLLECTION = "trimtab_baselines";
 
     /** Fingerprints of the documents that the adapter has made from the baseline. Any other has been edited since. */
     private static final String WRITTEN = "written";
@@ -32,10 +34,18 @@ final class Baselines {
     /** The other fields of a deleted document. */
     private static final String REST = "rest";
 
+    /** What others had made of a deleted document's sessions and total rate. */
+    private static final String EDITED = "edited";
+
     private static final JsonWriterSettings WITH_TYPES =
             JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
 
     private final Database database;
+    /** In the server's store: which baselines have sessions that their documents lack. */
+    private final Notes needed;
+
+    private final Map<String, String> needs = new HashMap<>();
+    private final List<String> lost = new ArrayList<>();
     private final Map<String, BsonDocument> stored = new HashMap<>();
     private final List<WriteModel<BsonDocument>> writes = new ArrayList<>();
 
@@ -47,30 +57,43 @@ final class Baselines {
     record Next(Subscriber subscriber, BsonDocument fields) {}
 
     /** @param cards by {@link Secrets#card} */
-    Baselines(Database database, Collection<String> cards) throws BackendException {
+    Baselines(Database database, Notes needed, Collection<String> cards) throws BackendException {
+        this.needed = needed;
         this.database = database;
         database.find(COLLECTION, Filters.in("_id", cards)).forEach(one -> stored.put(Fields.text(one, "_id"), one));
     }
 
-    static Baselines of(Database database, Collection<SubscriberDocument> documents) throws BackendException {
+    static Baselines of(Database database, Notes needed, Collection<SubscriberDocument> documents)
+            throws BackendException {
         return new Baselines(
                 database,
+                needed,
                 documents.stream()
                         .filter(SubscriberDocument::exists)
                         .map(Baselines::card)
                         .toList());
     }
 
-    /** @param before as it was last accepted; null at an adoption */
+    /**
+     * @param before as it was last accepted; null at an adoption
+     * @param isImport whether the change takes in that others have removed a session
+     */
     Next update(
             SubscriberDocument found,
             Subscriber held,
             @Nullable Subscriber before,
             Subscriber wanted,
-            boolean keepsDrift) {
+            boolean keepsDrift,
+            boolean isImport) {
         BsonDocument record = record(card(found));
         var edits = new KeptEdits(keepsDrift ? Fields.texts(record, EDITS) : List.of());
-        Subscriber next = keepsDrift && before != null ? edits.merge(before, wanted, held) : wanted;
+        Subscriber next = wanted;
+        if (keepsDrift && before != null) {
+            next = edits.merge(before, wanted, held, isImport);
+        } else if (keepsDrift && Fields.texts(record, WRITTEN).contains(fingerprint(found.document()))) {
+            next = KeptEdits.restore(Fields.text(record, EDITED), wanted); // an earlier attempt has inserted it
+        }
+        checkLoss(found.imsi(), card(found));
         if (CardTranslation.problem(next.sessions()).isPresent()
                 || (record.isEmpty() && before == null && next.isServedBy(held))) {
             return new Next(next, new BsonDocument());
@@ -88,7 +111,10 @@ final class Baselines {
         }
         Secrets secrets = next.secrets();
         String card = secrets == null || next.keys().equals(held.keys()) ? card(found) : secrets.card(found.imsi());
-        if (differs || !card.equals(card(found))) {
+        if (!next.sessionKeys().containsAll(held.sessionKeys())) {
+            needs.put(name(card), "true");
+        }
+        if (differs || !card.equals(card(found)) || !edits.stored().equals(Fields.texts(record, EDITS))) {
             put(
                     card,
                     baseline.stored()
@@ -99,7 +125,8 @@ final class Baselines {
     }
 
     /** Keeps a document that is about to be deleted, but for what the card and the core give it. */
-    void delete(SubscriberDocument found, @Nullable Subscriber before) {
+    void delete(SubscriberDocument found, @Nullable Subscriber before) throws BackendRefusedException {
+        needs.put(name(card(found)), "true");
         BsonDocument rest = found.document().clone();
         rest.keySet().removeAll(SubscriberDocument.OF_THE_CORE);
         List.of("security", "slice", "ambr").forEach(rest::remove);
@@ -113,26 +140,62 @@ final class Baselines {
                 baseline(found, before)
                         .stored()
                         .append(REST, rest)
+                        .append(EDITS, Fields.texts(Fields.texts(record(card(found)), EDITS)))
+                        .append(
+                                EDITED,
+                                new BsonString(before == null ? "" : KeptEdits.keep(before, found.readOrRefuse())))
                         .append(WRITTEN, Fields.texts(List.of(fingerprint(found.document())))));
     }
 
     /** The fields of a new document. A card that had one before gets its fields back. */
-    BsonDocument insert(String card, Subscriber wanted) {
-        BsonDocument record = record(card);
+    Next insert(String imsi, String card, Subscriber wanted, boolean keepsDrift) {
+        checkLoss(imsi, card);
+        BsonDocument record = record(card).clone();
+        if (!keepsDrift) {
+            List.of(EDITS, EDITED).forEach(record::remove);
+        }
+        Subscriber next = KeptEdits.restore(Fields.text(record, EDITED), wanted);
         BsonDocument rest = Fields.document(record, REST);
         var baseline = new Baseline(record);
         BsonDocument fields = rest.isEmpty() ? DocumentWrites.defaults() : rest.clone();
-        fields.putAll(baseline.render(wanted, List.of()));
+        fields.putAll(baseline.render(next, List.of()));
         if (!record.isEmpty()) {
-            put(card, baseline.stored().append(REST, rest).append(WRITTEN, Fields.texts(List.of(fingerprint(fields)))));
+            record.putAll(baseline.stored());
+            put(card, record.append(WRITTEN, Fields.texts(List.of(fingerprint(fields)))));
         }
-        return fields;
+        return new Next(next, fields);
+    }
+
+    boolean has(String card) {
+        return stored.containsKey(card);
+    }
+
+    /** The IMSIs whose baselines should be there, and are not. */
+    List<String> lost() {
+        return lost;
+    }
+
+    private void checkLoss(String imsi, String card) {
+        if (!has(card) && needed.get(name(card)).filter(Boolean::parseBoolean).isPresent()) {
+            lost.add(imsi);
+            needs.put(name(card), "false");
+        }
+    }
+
+    private String name(String card) {
+        return Secrets.fingerprint(database.address().toString(), card);
+    }
+
+    /** Another write to the collection. */
+    void add(WriteModel<BsonDocument> write) {
+        writes.add(write);
     }
 
     void save() throws BackendException {
         if (!writes.isEmpty()) {
             database.write(COLLECTION, writes);
         }
+        needed.putAll(needs);
     }
 
     private Baseline baseline(SubscriberDocument found, @Nullable Subscriber before) {

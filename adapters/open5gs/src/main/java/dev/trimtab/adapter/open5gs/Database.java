@@ -38,12 +38,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
+import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,7 @@ final class Database implements AutoCloseable {
     private final URI address;
     private final Account account;
     private final Members members;
+    private final AtomicLong events = new AtomicLong();
 
     /**
      * What a connection is made with. It is made anew when that changes.
@@ -122,6 +125,16 @@ final class Database implements AutoCloseable {
     /** Only then does it have a change stream. */
     boolean isReplicated() throws BackendUnavailableException {
         return members.primary().isReplicated();
+    }
+
+    /** How many changes of subscribers this connection may have made. */
+    long events() {
+        return events.get();
+    }
+
+    /** How many cards one step writes. */
+    int cardsAtOnce() throws BackendUnavailableException {
+        return isReplicated() ? Pace.CARDS : PORTION;
     }
 
     URI address() {
@@ -201,6 +214,16 @@ final class Database implements AutoCloseable {
                 collection(primary, collection).find(filter).batchSize(PORTION).into(new ArrayList<>()));
     }
 
+    /** The {@code _id}s of as many of the first subscribers as one step writes. */
+    List<BsonValue> firstIds(Bson filter, Bson order) throws BackendException {
+        return call(primary -> collection(primary, SUBSCRIBERS)
+                .find(filter)
+                .sort(order)
+                .limit(Pace.CARDS)
+                .map(document -> document.get("_id"))
+                .into(new ArrayList<>()));
+    }
+
     /** Returns when subscribers are written to disk. Each update must find its document. */
     void write(List<WriteModel<BsonDocument>> writes) throws BackendException {
         if (!writes.isEmpty()
@@ -213,8 +236,18 @@ final class Database implements AutoCloseable {
     }
 
     BulkWriteResult write(String collection, List<WriteModel<BsonDocument>> writes) throws BackendException {
-        return call(
-                primary -> collection(primary, collection).bulkWrite(writes, new BulkWriteOptions().ordered(false)));
+        int changed = writes.size(); // if the outcome is not known
+        try {
+            BulkWriteResult result = call(primary ->
+                    collection(primary, collection).bulkWrite(writes, new BulkWriteOptions().ordered(false)));
+            changed = result.getInsertedCount()
+                    + result.getUpserts().size()
+                    + result.getModifiedCount()
+                    + result.getDeletedCount();
+            return result;
+        } finally {
+            events.addAndGet(collection.equals(SUBSCRIBERS) ? changed : 0);
+        }
     }
 
     private MongoDatabase database(Members.Primary primary) {

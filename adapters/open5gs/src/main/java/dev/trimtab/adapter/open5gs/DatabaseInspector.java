@@ -215,7 +215,9 @@ final class DatabaseInspector implements Inspector {
         return List.copyOf(imsis);
     }
 
-    /** An import needs no notice: it brings the key of each card, and that lets the adapter adopt the document. */
+    /** An import needs no mark: it brings the key of each card, and that lets the adapter adopt the document. */
     @Override
-    public void prepareImport(TargetId target, Configuration imported) {}
+    public void prepareImport(TargetId target, Configuration imported) throws BackendException {
+        clients.apply(target).noteImport(Open5gsTranslation.subscribers(imported.json()));
+    }
 }

@@ -38,12 +38,20 @@ record DbUri(String text, URI address, List<ServerAddress> hosts, Map<String, St
 
     private static final Values TRUTH = new Values("(?i)true|false", "true or false");
     private static final Map<String, Values> USED = Map.of(
-            "replicaset", new Values(".+", "a name"),
-            "authsource", new Values("[\\w-]{1,63}", "the name of a database"),
-            "authmechanism", new Values("SCRAM-SHA-(1|256)", "SCRAM-SHA-1 or SCRAM-SHA-256"),
-            "tls", TRUTH,
-            "directconnection", TRUTH,
-            "wtimeoutms", new Values("\\d{1,9}", "a number"));
+            "replicaset",
+            new Values(".+", "a name"),
+            "authsource",
+            new Values("[\\w-]{1,63}", "the name of a database"),
+            "authmechanism",
+            new Values("SCRAM-SHA-(1|256)", "SCRAM-SHA-1 or SCRAM-SHA-256"),
+            "tls",
+            TRUTH,
+            "directconnection",
+            TRUTH,
+            "serverselectiontryonce",
+            TRUTH,
+            "wtimeoutms",
+            new Values("\\d{1,9}", "a number"));
 
     /** They tune the core's own client. */
     private static final Set<String> UNUSED = Set.of(
@@ -63,7 +71,6 @@ record DbUri(String text, URI address, List<ServerAddress> hosts, Map<String, St
             "retryreads",
             "retrywrites",
             "serverselectiontimeoutms",
-            "serverselectiontryonce",
             "sockettimeoutms",
             "w",
             "waitqueuetimeoutms",
@@ -152,6 +159,11 @@ record DbUri(String text, URI address, List<ServerAddress> hosts, Map<String, St
 
     Optional<Boolean> tls() {
         return option("tls").map(Boolean::valueOf);
+    }
+
+    /** Whether the core waits for a new primary. If not, a failover ends the change stream of its HSS for good. */
+    boolean awaitsPrimary() {
+        return "false".equalsIgnoreCase(options.get("serverselectiontryonce"));
     }
 
     boolean isDirect() {

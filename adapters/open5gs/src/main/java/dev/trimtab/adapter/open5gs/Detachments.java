@@ -3,6 +3,7 @@ package dev.trimtab.adapter.open5gs;
 import com.google.common.base.Strings;
 import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.UpdateManyModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bson.BsonDocument;
+import org.bson.BsonValue;
 import org.bson.conversions.Bson;
 import org.bson.types.ObjectId;
 
@@ -46,6 +48,9 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
     private static final String NOT_FOLLOWED =
             "In 4G, unless the HSS follows changes, a device keeps its service and its settings until the MME forgets it, even if it attaches again.";
 
+    private static final String MAY_BE_LOST =
+            "In 4G, the session may last: without serverSelectionTryOnce=false in its db_uri and in the endpoint, the HSS may have stopped following changes at a failover.";
+
     private static ObjectId id(String imsi) {
         return new ObjectId("0".repeat(9) + Strings.padEnd(imsi, 15, 'f'));
     }
@@ -57,7 +62,16 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
             return ChangeEffects.SESSION_LASTS;
         }
         return (cores.stream().anyMatch(core -> core.has5g(database)) ? ChangeEffects.SESSION_LASTS + " " : "")
-                + (with4g.stream().allMatch(Core::hssFollowsChanges) ? FOLLOWED : NOT_FOLLOWED);
+                + timingIn4g(database, with4g);
+    }
+
+    private static String timingIn4g(URI database, List<Core> cores) {
+        if (!cores.stream().allMatch(Core::hssFollowsChanges)) {
+            return NOT_FOLLOWED;
+        }
+        return cores.stream().allMatch(core -> core.uris().get(database) instanceof DbUri uri && uri.awaitsPrimary())
+                ? FOLLOWED
+                : MAY_BE_LOST;
     }
 
     Optional<SystemAlarm> alarm() throws BackendException {
@@ -103,11 +117,13 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
         }
     }
 
-    /** Deletes old requests, and sends those that an interrupted change has left. */
+    /** Deletes some old requests, and sends those that an interrupted change has left. */
     void finish() throws BackendException {
         Bson old = Filters.and(REQUESTS, Filters.lt(REQUESTED_AT, Instant.now().minus(KEPT)));
-        if (database.isReplicated() && !database.find(Database.SUBSCRIBERS, old).isEmpty()) {
-            write(List.of(sending(old), new DeleteManyModel<>(Filters.and(old, Filters.eq(FLAG, true)))));
+        List<BsonValue> ids = database.isReplicated() ? database.firstIds(old, Sorts.ascending(FLAG)) : List.of();
+        if (!ids.isEmpty()) {
+            Bson some = Filters.and(old, Filters.in("_id", ids));
+            write(List.of(sending(some), new DeleteManyModel<>(Filters.and(some, Filters.eq(FLAG, true)))));
         }
     }
 

@@ -82,7 +82,7 @@ record GroupCompletion(
                             .set(option, value.deepCopy())));
         }
         // A session that is switched off may be the default.
-        boolean isUnknown = option.equals(SessionOptions.ORDER)
+        boolean isUnknown = (option.equals(SessionOptions.ORDER) || option.equals(Service.TOTAL))
                 && groups.stream().anyMatch(group -> group.members.stream().anyMatch(ObjectNode::isEmpty));
         if (isUnknown || (!edited.isEmpty() && served(Open5gsTranslation.subscribers(configuration)) < served)) {
             edited.forEach(container -> container.remove(option));
@@ -98,6 +98,10 @@ record GroupCompletion(
 
     private List<Group> groups() {
         List<Group> groups = new ArrayList<>();
+        Set<ObjectKey> withTotal = configured.stream()
+                .filter(object -> Limit.of(object.body().path("total")).isComplete())
+                .map(WantedObject::key)
+                .collect(Collectors.toSet());
         ConfigNode root = ConfigNode.root(configuration.deepCopy());
         var sites = new EntryList(configuration, Core.SITES, "site-id");
         for (ConfigNode site : root.entries(Core.SITES, "site-id")) {
@@ -117,7 +121,7 @@ record GroupCompletion(
                                 .flatMap(card -> cards.get(card.asText()).optional("imsi").stream())
                                 .map(imsi -> Subscriber.key(service.database(), imsi.asText()))
                                 .filter(key -> documents.containsKey(key) || unreadable.contains(key))
-                                .map(key -> describe(documents.get(key), service))
+                                .map(key -> describe(documents.get(key), service, withTotal.contains(key)))
                                 .collect(Collectors.toSet());
                         groups.add(new Group(entries.get(id), members));
                     });
@@ -125,12 +129,13 @@ record GroupCompletion(
         return groups;
     }
 
-    private static ObjectNode describe(@Nullable Subscriber held, Service service) {
+    /** @param hasTotal whether one of its groups has the total rate already, also one that is switched off */
+    private static ObjectNode describe(@Nullable Subscriber held, Service service, boolean hasTotal) {
         ObjectNode container = JsonNodeFactory.instance.objectNode();
         if (held != null) {
             service.session().in(held.sessions()).ifPresent(session -> {
                 container.setAll(session.options().json());
-                if (held.total().isExact() && !held.total().equals(held.highestRate())) {
+                if (!hasTotal && held.total().isExact() && !held.total().equals(held.highestRate())) {
                     GroupImport.total(held, session).putInto(container, Service.TOTAL);
                 }
             });

@@ -142,6 +142,13 @@ final class GroupImport {
                             total(held, session),
                             domain(database, session, earlier)));
         }
+        if (!paused.isEmpty()) {
+            Map<Session, Settings> placed = new LinkedHashMap<>(exact);
+            placed.replaceAll((_, settings) -> inEarlierPlace(settings, usable.keySet()));
+            if (give(held, placed, paused)) {
+                exact.putAll(placed);
+            }
+        }
         Map<Session, Settings> near = new LinkedHashMap<>(exact);
         near.replaceAll((session, settings) -> nearest(held, session, settings, usable.keySet()));
         Map<Session, Settings> chosen = give(held, near, paused) ? near : exact;
@@ -167,6 +174,20 @@ final class GroupImport {
             }
         }
         return new Domains(left, bySession);
+    }
+
+    /** With the order and the total rate of the device's earlier group. The document cannot tell them while a session is switched off. */
+    private static Settings inEarlierPlace(Settings exact, Set<Settings> own) {
+        Session session = exact.session;
+        return own.stream()
+                .filter(one -> Session.ORDER.compare(one.session, session) == 0)
+                .findFirst()
+                .map(one -> new Settings(
+                        exact.database,
+                        session.with(session.options().withOrderOf(one.session.options())),
+                        session.rate().isComplete() ? one.total : exact.total,
+                        exact.domain))
+                .orElse(exact);
     }
 
     /** The total rate is in the group of the first session, and in that of a session which has no other limit. */

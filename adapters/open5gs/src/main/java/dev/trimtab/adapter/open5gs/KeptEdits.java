@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps what others have edited in a subscriber through a change, also in a session that is switched off for a time. */
@@ -17,29 +19,62 @@ final class KeptEdits {
     /** Of the sessions that left the document with edits: each as it was configured, and as it was found. */
     private final Map<Session, Session> absent = new LinkedHashMap<>();
 
+    /** By the keys of the sessions that left the configuration: whether others had removed them from the document before. */
+    private final Map<String, Boolean> removedByOthers = new LinkedHashMap<>();
+
     /** Reads what {@link #stored} has made. */
     KeptEdits(List<String> stored) {
-        try {
-            for (String text : stored) {
-                JsonNode pair = JSON.readTree(text);
+        for (String text : stored) {
+            JsonNode pair = parse(text);
+            if (pair.path(1).isBoolean()) {
+                removedByOthers.put(pair.path(0).asText(), pair.path(1).asBoolean());
+            } else {
                 absent.put(Session.of(pair.path(0)), Session.of(pair.path(1)));
             }
+        }
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     List<String> stored() {
-        return absent.entrySet().stream()
-                .map(pair -> JSON.createArrayNode()
-                        .add(pair.getKey().json())
-                        .add(pair.getValue().json())
-                        .toString())
-                .toList();
+        List<String> pairs = new ArrayList<>();
+        absent.forEach((was, edited) -> pairs.add(
+                JSON.createArrayNode().add(was.json()).add(edited.json()).toString()));
+        removedByOthers.forEach((key, isRemoved) ->
+                pairs.add(JSON.createArrayNode().add(key).add(isRemoved).toString()));
+        return pairs;
+    }
+
+    /** The edits of a document that is about to be deleted; empty for none. */
+    static String keep(Subscriber before, Subscriber held) {
+        return before.isServedBy(held)
+                        || held.sessions().isEmpty()
+                        || CardTranslation.problem(held.sessions()).isPresent()
+                ? ""
+                : JSON.createArrayNode()
+                        .add(before.body().retain("sessions", "total"))
+                        .add(held.seenAs(before).body().retain("sessions", "total"))
+                        .toString();
+    }
+
+    /** A card gets what {@link #keep} has kept only with the same service. With another, it may be in other hands. */
+    static Subscriber restore(String kept, Subscriber wanted) {
+        JsonNode pair = parse(kept);
+        Subscriber edited = Subscriber.of(pair.path(1));
+        return !kept.isEmpty() && wanted.hasServiceOf(Subscriber.of(pair.path(0)))
+                ? wanted.with(edited.sessions(), edited.total())
+                : wanted;
     }
 
     /** What a document is to have after a change. */
-    Subscriber merge(Subscriber before, Subscriber after, Subscriber held) {
+    Subscriber merge(Subscriber before, Subscriber after, Subscriber held, boolean isImport) {
+        removedByOthers.keySet().removeAll(held.sessionKeys());
         absent.keySet()
                 .removeIf(one ->
                         held.sessions().stream().anyMatch(other -> other.dnn().equals(one.dnn())));
@@ -59,11 +94,40 @@ final class KeptEdits {
             }
         });
         Subscriber next = after.onto(seen.with(found, seen.total()), before.with(configured, before.total()));
+        List<Session> sessions = new ArrayList<>(next.sessions());
         for (Session was : before.sessions()) {
             was.in(seen.sessions())
-                    .filter(one -> !one.equals(was) && one.in(next.sessions()).isEmpty())
+                    .filter(one -> !one.equals(was) && one.in(sessions).isEmpty())
                     .ifPresent(edited -> absent.put(was, edited));
         }
-        return after.isServedBy(held) ? next.with(after.sessions(), after.total()) : next;
+        sessions.removeIf(one -> one.in(added).isPresent() && isRemoved(one, held));
+        if (after.isServedBy(held)) {
+            next = next.with(after.sessions(), after.total());
+        } else if (!sessions.isEmpty()) {
+            next = next.with(sessions, next.total());
+        }
+        for (Session was : before.sessions()) {
+            if (was.in(after.sessions()).isEmpty()) {
+                // An earlier attempt may have removed it, and has then left a note.
+                removedByOthers.merge(
+                        SessionEntry.key(was),
+                        !isImport && was.in(held.sessions()).isEmpty(),
+                        Boolean::logicalAnd);
+            }
+        }
+        removedByOthers.keySet().removeAll(next.sessionKeys());
+        return next;
+    }
+
+    /** Also if its group has moved to another slice meanwhile. */
+    private boolean isRemoved(Session session, Subscriber held) {
+        Set<Boolean> ofDnn = removedByOthers.entrySet().stream()
+                .filter(one -> one.getKey().endsWith("/" + session.dnn()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+        return removedByOthers.getOrDefault(
+                SessionEntry.key(session),
+                ofDnn.equals(Set.of(true))
+                        && held.sessions().stream().noneMatch(one -> one.dnn().equals(session.dnn())));
     }
 }

@@ -41,8 +41,19 @@ final class Open5gsClient implements SharedClient {
      * What the clients of all targets use.
      *
      * @param forgotten the databases that are gone for good
+     * @param baselines which cards have settings that only their baseline has
      */
-    record Shared(ClientContext context, Owners owners, SequenceNumbers numbers, Set<URI> forgotten) {}
+    record Shared(
+            ClientContext context,
+            Owners owners,
+            SequenceNumbers numbers,
+            Set<URI> forgotten,
+            Notes baselines,
+            Map<String, Pace> paces) {
+        Pace pace(URI database) {
+            return paces.computeIfAbsent(owners.identity(database), _ -> new Pace());
+        }
+    }
 
     Open5gsClient(AdapterContext adapter) throws IOException {
         this.adapter = adapter;
@@ -56,7 +67,9 @@ final class Open5gsClient implements SharedClient {
                     context,
                     new Owners(context, adapter.storage()),
                     numbers,
-                    ObjectsSettings.forgotten(adapter.settings()));
+                    ObjectsSettings.forgotten(adapter.settings()),
+                    new Notes(adapter.storage(), "baseline"),
+                    new ConcurrentHashMap<>());
         } catch (IOException e) {
             throw new UncheckedIOException("the adapter's storage cannot be read", e);
         }

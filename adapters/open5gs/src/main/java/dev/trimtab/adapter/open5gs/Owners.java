@@ -64,6 +64,11 @@ final class Owners {
                 .toList();
     }
 
+    /** The same for all addresses of a database. */
+    String identity(URI database) {
+        return identities.get(database.toString()).orElse(database.toString());
+    }
+
     /** The other addresses of a database. */
     Stream<URI> aliases(URI database) {
         String address = database.toString();

@@ -41,6 +41,17 @@ record Relocation(TargetId target, JsonNode configuration, ClientContext context
                 .collect(Collectors.toSet());
     }
 
+    /** Whether one of these subscribers comes from another address, or goes to one. */
+    boolean moves(URI database, List<String> imsis) throws BackendRefusedException {
+        for (URI other : owners.otherDatabases(target, database, imsis)) {
+            if (imsis.stream().anyMatch(leaving(other)::contains)
+                    || imsis.stream().anyMatch(leaving(database)::contains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Refuses a new endpoint whose database lacks subscribers of the old one. It may be a typing error, and a new document would lose fields. */
     void requireCopied(URI database, List<String> missing) throws BackendRefusedException {
         for (URI old : owners.otherDatabases(target, database, missing)) {
@@ -48,7 +59,9 @@ record Relocation(TargetId target, JsonNode configuration, ClientContext context
             long count = missing.stream()
                     .filter(imsi -> leaving.contains(imsi) && context.isClaimed(Subscriber.key(old, imsi)))
                     .count();
-            if (count > 0 && !forgotten.contains(old)) {
+            if (count > 0
+                    && !forgotten.contains(old)
+                    && owners.aliases(database).noneMatch(old::equals)) {
                 throw new BackendRefusedException(
                         "%s lacks %d subscribers of %s; check the endpoint, or copy the database first. If the old one is gone for good, name it in the setting adapters.open5gs.forget"
                                 .formatted(database, count, old));

@@ -163,8 +163,13 @@ record Subscriber(
                 && hasServiceOf(other);
     }
 
-    private boolean hasServiceOf(Subscriber other) {
+    boolean hasServiceOf(Subscriber other) {
         return sessions.equals(other.sessions) && total.equals(other.total);
+    }
+
+    /** See {@link SessionEntry#key}. */
+    Set<String> sessionKeys() {
+        return sessions.stream().map(SessionEntry::key).collect(Collectors.toSet());
     }
 
     /** The total rate that its sessions need. */

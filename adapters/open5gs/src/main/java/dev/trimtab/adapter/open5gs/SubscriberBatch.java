@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.Filters;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -34,7 +35,7 @@ final class SubscriberBatch implements Batch {
     private final TargetClient client;
     private final Open5gsClient.Shared shared;
     private final URI address;
-    private final Consumer<List<Remark>> onRemarks;
+    private final ChangeRemarks ofChange;
     private final Map<String, Put> puts = new LinkedHashMap<>();
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Remark> remarks = new ArrayList<>();
@@ -48,12 +49,12 @@ final class SubscriberBatch implements Batch {
     /** @param isRelease whether it only gives an adopted document its earlier settings back */
     private record Put(Subscriber subscriber, Path card, boolean isRelease) {}
 
-    /** @param onRemarks gets what is not in effect, after the commit */
-    SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, Consumer<List<Remark>> onRemarks) {
+    /** @param ofChange gets what is not in effect, after the commit */
+    SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, ChangeRemarks ofChange) {
         this.client = client;
         this.shared = shared;
         this.address = address;
-        this.onRemarks = onRemarks;
+        this.ofChange = ofChange;
     }
 
     @Override
@@ -98,16 +99,21 @@ final class SubscriberBatch implements Batch {
         Database database = client.connect(address);
         checkAddresses(database);
         requireNoRefusal();
-        for (List<String> imsis : Database.portions(List.copyOf(deletes))) {
-            delete(database, imsis);
+        for (List<String> imsis : Lists.partition(List.copyOf(deletes), database.cardsAtOnce())) {
+            shared.pace(address).run(database, () -> delete(database, imsis));
         }
         requireNoRefusal(); // a card that stays may have an address that another is to get
 
-        for (List<String> imsis : Database.portions(List.copyOf(puts.keySet()))) {
+        for (List<String> imsis : Lists.partition(List.copyOf(puts.keySet()), database.cardsAtOnce())) {
             putOrRefuse(database, imsis);
         }
         requireNoRefusal();
-        onRemarks.accept(List.copyOf(remarks));
+        ofChange.add(puts.values().stream().map(Put::card).collect(Collectors.toSet()), remarks);
+    }
+
+    @Override
+    public boolean hasKept(ObjectKey key) {
+        return !deletes.contains(key.name());
     }
 
     /** The kit then repeats the batch without these cards. */
@@ -129,12 +135,17 @@ final class SubscriberBatch implements Batch {
                 : shared.context().undoesImport(key);
     }
 
+    private boolean reportsDrift(String imsi) {
+        return !shared.context().correctsDrift(Subscriber.key(address, imsi));
+    }
+
+    /** It names what was asked, so that each change has a remark of its own. */
     private void noteDrift(String imsi) {
         remarks.add(new Remark(
                 putOf(imsi).card,
                 Remark.Status.DIFFERS,
                 "Somebody has changed or deleted the subscriber in the database; 'trimtab drift' shows it.",
-                "what the database has"));
+                "what the database has, in place of " + wanted(imsi).service()));
     }
 
     /** Also under another address of this database: a new first host adopts nothing anew. */
@@ -181,7 +192,9 @@ final class SubscriberBatch implements Batch {
 
     private void delete(Database database, List<String> imsis) throws BackendException {
         List<SubscriberDocument> own = new ArrayList<>();
-        for (SubscriberDocument found : client.documents(database, imsis).values()) {
+        Collection<SubscriberDocument> documents =
+                client.documents(database, imsis).values();
+        for (SubscriberDocument found : documents) {
             // After a change that failed, the document under a new name may be somebody else's.
             if (found.exists()
                     && (accepted(found.imsi()).isPresent()
@@ -197,8 +210,12 @@ final class SubscriberBatch implements Batch {
         }
         shared.context().fence().check();
         shared.numbers().keep(database, own);
-        Baselines baselines = Baselines.of(database, own);
-        own.forEach(found -> baselines.delete(found, accepted(found.imsi()).orElse(null)));
+        Baselines baselines = Baselines.of(database, shared.baselines(), own);
+        for (SubscriberDocument found : own) {
+            baselines.delete(found, accepted(found.imsi()).orElse(null));
+        }
+        documents.forEach(
+                found -> accepted(found.imsi()).ifPresent(card -> baselines.add(Deletions.note(found, card))));
         save(baselines);
         Detachments detachments = client.detachments(address);
         var _ = detachments.prepare(own); // a deleted card has no node for a remark
@@ -215,7 +232,7 @@ final class SubscriberBatch implements Batch {
     /** If the collection's validator refuses a bulk write, each half is tried by itself. */
     private void putOrRefuse(Database database, List<String> imsis) throws BackendException {
         try {
-            put(database, imsis);
+            shared.pace(address).run(database, () -> put(database, imsis));
         } catch (BackendRefusedException e) {
             if (imsis.size() == 1) {
                 refuse(imsis.getFirst(), e.reason() + ": " + imsis.getFirst());
@@ -235,7 +252,7 @@ final class SubscriberBatch implements Batch {
                 address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
         Collection<SubscriberDocument> documents =
                 client.documents(database, imsis).values();
-        Baselines baselines = Baselines.of(database, documents);
+        Baselines baselines = Baselines.of(database, shared.baselines(), documents);
         for (SubscriberDocument found : documents) {
             Subscriber wanted = wanted(found.imsi());
             if (found.exists()) {
@@ -263,9 +280,18 @@ final class SubscriberBatch implements Batch {
                 imsis.stream().filter(imsi -> wanted(imsi).isSuspended()).toList());
         lasts.ifPresent(reason -> suspended.forEach(found -> remarks.add(new Remark(
                 putOf(found.imsi()).card, Remark.Status.DIFFERS, reason, "the session that it has, if any", true))));
+        List<String> deleted = new Deletions(database)
+                .byOthers(cards(missing.stream()
+                        .filter(imsi -> reportsDrift(imsi) && shared.context().isUndo(Subscriber.key(address, imsi)))));
+        deleted.forEach(this::noteDrift);
+        missing.removeAll(deleted);
         if (!missing.isEmpty()) {
             insert(database, missing);
         }
+    }
+
+    private Map<String, Subscriber> cards(Stream<String> imsis) {
+        return imsis.collect(Collectors.toMap(imsi -> imsi, this::wanted));
     }
 
     private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted, Baselines baselines)
@@ -285,7 +311,13 @@ final class SubscriberBatch implements Batch {
         if (accepted.isEmpty()) {
             Adoption.requireSameCard(found, wanted); // it may have appeared since the kit looked
         }
-        Baselines.Next planned = baselines.update(found, held, accepted.orElse(null), wanted, keepsDrift(found.imsi()));
+        Baselines.Next planned = baselines.update(
+                found,
+                held,
+                accepted.orElse(null),
+                wanted,
+                reportsDrift(found.imsi()),
+                client.takeImport(Subscriber.key(address, found.imsi()), wanted));
         Subscriber next = planned.subscriber();
         if (isRepair && next.secrets() == null && !(next.keys().equals(held.keys()) && next.hasMsisdnOf(held))) {
             throw awaitingKeys();
@@ -310,16 +342,25 @@ final class SubscriberBatch implements Batch {
             first.put(secrets(imsi).card(imsi), secrets(imsi).firstSqn());
         }
         Map<String, Long> numbers = shared.numbers().next(database, first);
-        var baselines = new Baselines(database, first.keySet());
+        var baselines = new Baselines(database, shared.baselines(), first.keySet());
+        baselines.add(Deletions.forget(cards(imsis.stream())));
+        var peers = new Peers(client, shared.context(), database);
         List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
         for (String imsi : imsis) {
             Secrets secrets = secrets(imsi);
+            Baselines.Next next = baselines.insert(imsi, secrets.card(imsi), wanted(imsi), reportsDrift(imsi));
+            if (!baselines.has(secrets.card(imsi))) {
+                peers.copyDefaultSlices(wanted(imsi), next.fields());
+            }
+            if (!wanted(imsi).agreesWith(next.subscriber())) {
+                noteDrift(imsi);
+            }
             inserts.add(DocumentWrites.insert(
                     imsi,
                     wanted(imsi),
                     secrets,
                     Objects.requireNonNull(numbers.get(secrets.card(imsi))),
-                    baselines.insert(secrets.card(imsi), wanted(imsi))));
+                    next.fields()));
         }
         save(baselines);
         write(database, inserts);
@@ -330,6 +371,13 @@ final class SubscriberBatch implements Batch {
     private void save(Baselines baselines) throws BackendException {
         shared.context().fence().check();
         baselines.save();
+        baselines
+                .lost()
+                .forEach(imsi -> remarks.add(new Remark(
+                        putOf(imsi).card,
+                        Remark.Status.DIFFERS,
+                        "The collection trimtab_baselines has lost the subscriber's original settings. Check those that the model lacks, such as IPv6 addresses.",
+                        "only what the configuration has")));
     }
 
     private Secrets secrets(String imsi) throws BackendUnavailableException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Provenance;
@@ -34,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
@@ -41,8 +43,9 @@ final class TargetClient implements SystemClient {
     private final Connections connections;
     private final Open5gsClient.Shared shared;
 
-    /** What is not in effect of the last write to each database. */
-    private final Map<URI, List<Remark>> remarks = new ConcurrentHashMap<>();
+    private final Map<URI, ChangeRemarks> remarks = new ConcurrentHashMap<>();
+    /** The sessions of the subscribers from which the last import has taken one, until it is delivered. */
+    private final Map<ObjectKey, Set<String>> imported = new ConcurrentHashMap<>();
 
     private volatile JsonNode configured = MissingNode.getInstance();
 
@@ -82,6 +85,22 @@ final class TargetClient implements SystemClient {
     /** Whether a database has had this subscriber of ours. */
     boolean wasDelivered(ObjectKey key) {
         return shared.context().accepted(key).isPresent();
+    }
+
+    void noteImport(List<WantedObject> subscribers) {
+        imported.clear();
+        for (WantedObject object : subscribers) {
+            Set<String> sessions = Subscriber.of(object.body()).sessionKeys();
+            shared.context()
+                    .accepted(object.key())
+                    .filter(was -> !sessions.containsAll(Subscriber.of(was).sessionKeys()))
+                    .ifPresent(_ -> imported.put(object.key(), sessions));
+        }
+    }
+
+    /** Whether this write takes in that others have removed a session. True only once. */
+    boolean takeImport(ObjectKey key, Subscriber wanted) {
+        return !imported.isEmpty() && imported.remove(key, wanted.sessionKeys());
     }
 
     /** Reads documents, and notes their sequence numbers. */
@@ -171,7 +190,9 @@ final class TargetClient implements SystemClient {
                     try {
                         held.put(
                                 object.key(),
-                                Adoption.check(found, Subscriber.of(object.body()))
+                                (shared.owners().atAlias(endpoint, found.imsi()).isPresent()
+                                                ? found.readOrRefuse()
+                                                : Adoption.check(found, Subscriber.of(object.body())))
                                         .body());
                     } catch (BackendRefusedException e) {
                         refused.put(object.origin(), e.reason());
@@ -233,7 +254,7 @@ final class TargetClient implements SystemClient {
 
     /** Tells an adoption from a creation, and shows the refusals of {@link #find}. */
     @Override
-    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change)
             throws BackendException {
         List<WantedObject> added = puts.stream()
                 .filter(object -> Open5gsClient.isSubscriber(object)
@@ -245,6 +266,9 @@ final class TargetClient implements SystemClient {
         added.forEach(object -> add.accept(object.key(), "create"));
         if (!added.isEmpty()) {
             Map<ObjectKey, JsonNode> found = find(endpoint, added);
+            for (String imsi : stayingDeleted(endpoint, added, change)) {
+                lines.put(Subscriber.key(endpoint, imsi), "skip subscriber " + imsi + ", which somebody has deleted");
+            }
             added.stream()
                     .filter(object -> found.containsKey(object.key()))
                     .forEach(object -> lines.put(
@@ -255,6 +279,17 @@ final class TargetClient implements SystemClient {
             deletes.forEach(key -> add.accept(key, "delete"));
         }
         return Optional.of(lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
+    }
+
+    /** The IMSIs for which a change creates no document, if they have none. */
+    private Collection<String> stayingDeleted(URI endpoint, List<WantedObject> added, ChangeInfo change)
+            throws BackendException {
+        if (!change.undoesImport() && !(change.isUndo() && change.reportsDrift())) {
+            return List.of();
+        }
+        Map<String, Subscriber> cards = added.stream()
+                .collect(Collectors.toMap(object -> object.key().name(), object -> Subscriber.of(object.body())));
+        return change.undoesImport() ? cards.keySet() : new Deletions(connections.database(endpoint)).byOthers(cards);
     }
 
     @Override
@@ -286,7 +321,29 @@ final class TargetClient implements SystemClient {
     }
 
     private SubscriberBatch batch(URI endpoint) {
-        return new SubscriberBatch(this, shared, endpoint, told -> remarks.put(endpoint, told));
+        return new SubscriberBatch(this, shared, endpoint, remarksOf(endpoint));
+    }
+
+    private ChangeRemarks remarksOf(URI endpoint) {
+        return remarks.computeIfAbsent(endpoint, _ -> new ChangeRemarks());
+    }
+
+    /** A move to another address is one batch, since it is refused as a whole. */
+    @Override
+    public List<List<ObjectKey>> split(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
+        List<ObjectKey> all = Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                .toList();
+        List<List<ObjectKey>> batches = all.size() <= Pace.CARDS
+                        || relocation()
+                                .moves(
+                                        endpoint,
+                                        all.stream().map(ObjectKey::name).toList())
+                ? List.of(all)
+                : new BatchOrder(shared.context(), puts, deletes)
+                        .split(connections.database(endpoint).cardsAtOnce());
+        remarksOf(endpoint).expect(batches.size());
+        return batches;
     }
 
     @Override
@@ -305,14 +362,14 @@ final class TargetClient implements SystemClient {
 
     @Override
     public Optional<String> notReady(URI system, List<WantedObject> wanted) throws BackendException {
-        var _ = connect(system);
-        detachments(system).finish();
+        Database database = connect(system);
+        shared.pace(system).runIfFree(database, detachments(system)::finish);
         return Optional.empty();
     }
 
     @Override
     public List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
-        return remarks.getOrDefault(system, List.of());
+        return remarksOf(system).all();
     }
 
     @Override

@@ -110,6 +110,7 @@ abstract class DatabaseFixture {
     List<String> importAll() throws BackendException {
         Inspector.Discovery found = adapter.inspector().orElseThrow().discover(ACME, acme.json());
         acme.replace(found.configuration());
+        adapter.inspector().orElseThrow().prepareImport(ACME, acme.configuration());
         apply();
         return found.leftOut().stream().map(Violation::message).toList();
     }

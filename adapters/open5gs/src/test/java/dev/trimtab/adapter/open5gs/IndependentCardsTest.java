@@ -41,7 +41,7 @@ class IndependentCardsTest extends DatabaseFixture {
 
         assertThat(drift()).containsExactlyInAnyOrder("\"no document\"", "\"suspended\"");
         assertThat(adapter.remarks(ACME))
-                .filteredOn(remark -> remark.enforced().equals("what the database has"))
+                .filteredOn(remark -> remark.enforced().startsWith("what the database has"))
                 .hasSize(2);
         adapter.prepareCorrection(ACME);
         report();

@@ -6,21 +6,27 @@ import static org.awaitility.Awaitility.await;
 
 import com.mongodb.WriteConcern;
 import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.objects.ObjectsBackend;
+import dev.trimtab.adapter.kit.objects.ObjectsSettings;
 import dev.trimtab.fixtures.open5gs.Operator;
 import dev.trimtab.fixtures.open5gs.Phone;
 import dev.trimtab.fixtures.open5gs.RealMongoDb;
 import dev.trimtab.fixtures.open5gs.SimulatedHss;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bson.BsonDocument;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,8 +131,10 @@ class ReplicaSetTest extends DatabaseFixture {
 
     @Test
     void furtherHostsInAnyOrderChangeNoDocumentAndNoOwnership() throws Exception {
-        acme.addCard(2);
+        acme.addCard(2).addCard(3);
         deliver();
+        subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(3)));
+        edit(1, Updates.push("slice.0.session", Operator.voice()));
         edit(1, Updates.set("slice.0.session.0.qos.index", 5));
         List<String> before = documents();
 
@@ -182,7 +190,7 @@ class ReplicaSetTest extends DatabaseFixture {
     void eachLossOfServiceEndsThe4gSession() throws Exception {
         acme.set(
                         "",
-                        "{'connectivity-service': {'core-4g': {'endpoint': '%s'}, 'trimtab-open5gs:open5gs': {'hss-follows-changes': true}}}"
+                        "{'connectivity-service': {'core-4g': {'endpoint': '%s?serverSelectionTryOnce=false'}, 'trimtab-open5gs:open5gs': {'hss-follows-changes': true}}}"
                                 .formatted(mongo.endpoint(database)))
                 .set("/slice/0", "{'connectivity-service': '4g'}")
                 .addCard(2);
@@ -221,5 +229,64 @@ class ReplicaSetTest extends DatabaseFixture {
 
         assertThat(isActiveAt(mongo)).isFalse();
         assertThat(adapter.remarks(ACME)).anyMatch(remark -> remark.reason().contains("its session lasts"));
+    }
+
+    @Test
+    void hssThatMayHaveLostItsStreamIsNotTrusted() {
+        acme.set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'hss-follows-changes': true}}");
+        deliver();
+        setStatus("suspended");
+        deliver();
+
+        assertThat(adapter.remarks(ACME))
+                .anyMatch(remark -> remark.awaitsAttach() && remark.reason().contains("serverSelectionTryOnce=false"));
+    }
+
+    @Test
+    void bulkSuspensionLetsTheChangeStreamGoQuiet() {
+        IntStream.rangeClosed(2, 110).forEach(acme::addCard);
+        subscribers.insertMany(
+                IntStream.rangeClosed(2, 110).mapToObj(Operator::subscriber).toList());
+        subscribers.updateMany(Filters.empty(), Updates.set("mme_host", "mme.localdomain"));
+        deliver();
+        acme.use("all").put("enable", false);
+        deliver();
+
+        List<Long> times = subscribers
+                .find(Detachments.REQUESTS)
+                .sort(Sorts.ascending(Detachments.REQUESTED_AT))
+                .map(request -> request.getDateTime(Detachments.REQUESTED_AT).getValue())
+                .into(new ArrayList<>());
+        assertThat(times.get(100) - times.get(99)).isGreaterThan(1400);
+        assertThat(adapter.remarks(ACME)).filteredOn(Remark::awaitsAttach).hasSize(110);
+    }
+
+    @Test
+    void longChangeTakesTurnsAndCanBeUndoneHalfWay() throws Exception {
+        adapter.close();
+        Duration hour = Duration.ofHours(1);
+        // Without resume, no check goes on in the background. Each turn has one part.
+        adapter = new ObjectsBackend(
+                new Open5gsTranslation(),
+                new Open5gsClient(context),
+                new ObjectsSettings(Duration.ZERO, hour, hour),
+                context,
+                Set.of());
+        IntStream.rangeClosed(2, 110).forEach(acme::addCard);
+        deliver();
+        List<String> before = documents();
+        var earlier = acme.json().deepCopy();
+
+        acme.set("/device-group/0/mbr", "{'downlink': '5000'}").set("/sim-card/109", "{'enable': false}");
+        assertThatThrownBy(() -> adapter.apply(ACME, acme.configuration(), REPORTING))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isUnfinished()).isTrue())
+                .hasMessageContaining("10 left");
+        assertThat(attach(110).rejection()).as("a suspension goes first").isNotEmpty();
+
+        acme.replace(earlier);
+        deliver();
+        assertThat(documents()).isEqualTo(before);
     }
 }

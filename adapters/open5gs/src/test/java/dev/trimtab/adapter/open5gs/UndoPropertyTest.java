@@ -39,6 +39,7 @@ class UndoPropertyTest extends DatabaseFixture {
 
     private final Random random = new Random();
     private boolean reportsDrift;
+    private boolean isEdited;
 
     static IntStream seeds() {
         return IntStream.range(0, Scale.of(2, 100));
@@ -49,6 +50,7 @@ class UndoPropertyTest extends DatabaseFixture {
     void undoRestoresEveryDocument(int seed) throws Exception {
         random.setSeed(seed * 0x9E3779B97F4A7C15L);
         reportsDrift = seed % 3 == 0;
+        isEdited = false;
         boolean isOld = seed % 2 == 0;
         subscribers.insertMany(IntStream.range(0, CARDS)
                 .mapToObj(number -> subscriber(number, isOld))
@@ -78,6 +80,39 @@ class UndoPropertyTest extends DatabaseFixture {
         assertThat(documents()).isEqualTo(edited);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void undoKeepsTheEditsOfTheWebUi(int seed) throws Exception {
+        random.setSeed(seed * 0x9E3779B97F4A7C15L);
+        reportsDrift = true;
+        isEdited = true;
+        subscribers.insertMany(IntStream.range(0, CARDS)
+                .mapToObj(number -> subscriber(number, false))
+                .toList());
+        acme.clear();
+        discover();
+        send(false);
+        IntStream.range(0, CARDS).forEach(this::editInWebUi);
+
+        for (int i = 0; i < CHANGES; i++) {
+            changeAndUndo(1);
+        }
+    }
+
+    /** With values that no change sets, since an undo cannot tell those from its own. */
+    private void editInWebUi(int number) {
+        var card = Filters.eq("imsi", Operator.imsi(number));
+        switch (random.nextInt(6)) {
+            case 0 -> subscribers.deleteOne(card);
+            case 1 -> edit(number, Updates.push("slice.0.session", Operator.session("mms")));
+            case 2 -> edit(number, Updates.set("ambr.downlink", BsonDocument.parse("{value: 17, unit: 3}")));
+            case 3 -> edit(number, Updates.set("slice.0.session.0.qos.arp.priority_level", 13));
+            default ->
+                subscribers.updateOne(
+                        Filters.and(card, Filters.exists("slice.0.session.1")), Updates.popLast("slice.0.session"));
+        }
+    }
+
     private void discover() throws BackendException {
         acme.replace(
                 adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
@@ -100,7 +135,9 @@ class UndoPropertyTest extends DatabaseFixture {
                 ACME,
                 acme.configuration(),
                 new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), reportsDrift, false));
-        assertThat(drift()).isEmpty();
+        if (!isEdited) {
+            assertThat(drift()).isEmpty();
+        }
     }
 
     /** Without the fields of the core, and with the keys as it reads them. */

@@ -7,6 +7,7 @@ import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.fixtures.open5gs.Apn;
 import dev.trimtab.fixtures.open5gs.Operator;
@@ -46,8 +47,19 @@ class VoiceTest extends DatabaseFixture {
     }
 
     private void report() throws BackendException {
+        report(false);
+    }
+
+    private void report(boolean isUndo) throws BackendException {
         adapter.apply(
-                ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false));
+                ACME, acme.configuration(), new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), true, false));
+    }
+
+    private void switchOffAndOn(String group) throws BackendException {
+        for (boolean isOn : List.of(false, true)) {
+            acme.use(group).put("enable", isOn);
+            report();
+        }
     }
 
     private List<Apn> apns(int number) {
@@ -249,5 +261,123 @@ class VoiceTest extends DatabaseFixture {
         acme.at("/device/0").remove(DeviceAccounting.FIXED);
         apply();
         assertThat(documents().getFirst()).doesNotContain("10.45.0.5");
+    }
+
+    @Test
+    void removedSessionStaysAwayUntilItIsImportedAndGivenAgain() throws Exception {
+        take(false);
+        edit(2, Updates.popLast("slice.0.session"));
+        List<String> edited = documents();
+        switchOffAndOn("admin-devices");
+        assertThat(documents()).isEqualTo(edited);
+        assertThat(adapter.remarks(ACME)).anyMatch(remark -> remark.reason().contains("Somebody has changed"));
+
+        var withSession = acme.json().deepCopy();
+        acme.replace(
+                adapter.inspector().orElseThrow().discover(ACME, acme.json()).configuration());
+        adapter.inspector().orElseThrow().prepareImport(ACME, acme.configuration());
+        report();
+        acme.replace(withSession);
+        report();
+        assertThat(apns(2)).isEqualTo(apns(1));
+    }
+
+    @Test
+    void undoOfARetirementKeepsWhatOthersHaveAddedAndDeleted() throws Exception {
+        take(false);
+        edit(
+                1,
+                Updates.combine(
+                        Updates.push("slice.0.session", Operator.session("mms")),
+                        Updates.set("ambr.downlink.value", 7)));
+        subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(2)));
+        List<Apn> edited = apns(1);
+        var active = acme.json().deepCopy();
+        acme.at("/sim-card/0").put(CardTranslation.STATUS, "retired");
+        acme.at("/sim-card/1").put(CardTranslation.STATUS, "in-stock");
+        report();
+        acme.replace(active);
+        report(true);
+
+        assertThat(documents()).hasSize(1);
+        assertThat(apns(1)).isEqualTo(edited);
+        correct();
+        assertThat(apns(1)).hasSize(3).isEqualTo(apns(2));
+    }
+
+    @Test
+    void deletedSubscriberIsNamedByEachChangeAndNoPreviewCreatesIt() throws Exception {
+        take(false);
+        subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(2)));
+        for (int rate : List.of(5000, 6000)) {
+            List<Remark> known = adapter.remarks(ACME);
+            acme.set("/device-group/0/mbr", "{'downlink': '%d'}".formatted(rate));
+            report();
+            assertThat(adapter.remarks(ACME)).anyMatch(remark -> !known.contains(remark));
+        }
+        Configuration before = acme.configuration();
+        importAll();
+        assertThat(adapter.preview(ACME, before, new ChangeInfo(Optional.empty(), true, false, 0, Set.of(), true, true))
+                        .toString())
+                .contains("skip subscriber")
+                .doesNotContain("create");
+    }
+
+    @Test
+    void defaultDnnIsInADefaultSliceAndANewCardIsLikeTheOthers() throws Exception {
+        subscribers.updateMany(
+                Filters.empty(),
+                Updates.push(
+                        "slice",
+                        BsonDocument.parse("{sst: 2, default_indicator: false, session: [%s]}"
+                                .formatted(Operator.session("iot").toJson()))));
+        take(false);
+        acme.addCard(3);
+        List.of(1, 2, 3).forEach(group -> acme.add("/device-group/" + group, "device", "{'device-id': 'd3'}"));
+        apply();
+        assertThat(subscribers.countDocuments(Filters.eq("slice.1.default_indicator", false)))
+                .isEqualTo(3);
+
+        List<String> before = documents();
+        var earlier = acme.json().deepCopy();
+        for (String dnn : List.of("iot", "internet")) {
+            if (dnn.equals("iot")) {
+                acme.set("/device-group/0/" + OPTIONS, "{'dnn-order': 4}")
+                        .set("/device-group/3/" + OPTIONS, "{'dnn-order': 1}");
+            } else {
+                acme.move("internet-devices", 2);
+            }
+            apply();
+            assertThat(subscribers.countDocuments(Filters.and(
+                            Filters.eq("slice.0.default_indicator", true), Filters.eq("slice.0.session.0.name", dnn))))
+                    .isEqualTo(3);
+            acme.replace(earlier.deepCopy());
+            undoTo(acme.configuration());
+            assertThat(documents()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void groupThatIsOffKeepsTheTotalRateAndTheDefaultThroughAnImport() throws Exception {
+        take(false);
+        acme.use("internet-devices").put("enable", false);
+        apply();
+        edit(1, Updates.set("slice.0.session.0.qos.index", 69));
+        importAll();
+
+        assertThat(acme.json().findValues("subscriber-mbr")).hasSize(1);
+        assertThat(acme.json().findValuesAsText("dnn-order")).containsOnlyOnce("1");
+    }
+
+    @Test
+    void lostBaselineIsNamed() throws Exception {
+        take(false);
+        acme.use("ims-devices").put("enable", false);
+        apply();
+        mongo.database(database).getCollection("trimtab_baselines").drop();
+        acme.use("ims-devices").put("enable", true);
+        apply();
+
+        assertThat(adapter.remarks(ACME)).anyMatch(remark -> remark.reason().contains("trimtab_baselines"));
     }
 }

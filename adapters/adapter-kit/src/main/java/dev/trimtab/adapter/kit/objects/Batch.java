@@ -31,6 +31,11 @@ public interface Batch extends AutoCloseable {
     /** Returns when the system has accepted all writes. */
     void commit() throws BackendException;
 
+    /** Whether the commit has left an object that it was to delete, as one that has only got another address. */
+    default boolean hasKept(ObjectKey key) {
+        return false;
+    }
+
     /** Always called last, also after a failure. Drops what was not committed. */
     @Override
     default void close() {}

@@ -96,6 +96,11 @@ public interface ClientContext {
         return false;
     }
 
+    /** Whether the change that writes this object takes a transaction back. */
+    default boolean isUndo(ObjectKey key) {
+        return false;
+    }
+
     /** The node that an object in the ledger was made from. */
     default Optional<Path> origin(ObjectKey key) {
         return Optional.empty();

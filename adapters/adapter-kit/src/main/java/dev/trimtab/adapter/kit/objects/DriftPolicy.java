@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
@@ -20,7 +21,7 @@ final class DriftPolicy {
     private static final String REPORTS = "reports-drift/";
     private static final int CORRECTIONS_MAX = 1000;
 
-    private final Set<TargetId> undoingImport = ConcurrentHashMap.newKeySet();
+    private final Map<TargetId, ChangeInfo> changes = new ConcurrentHashMap<>();
     private final Storage storage;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
@@ -92,16 +93,23 @@ final class DriftPolicy {
         return List.copyOf(Objects.requireNonNullElse(corrected.remove(target), Set.of()));
     }
 
-    void noteChange(TargetId target, boolean undoesImport) {
-        if (undoesImport) {
-            undoingImport.add(target);
-        } else {
-            undoingImport.remove(target);
-        }
+    void noteChange(TargetId target, ChangeInfo change) {
+        changes.put(target, change);
     }
 
-    /** Whether the target's last change only takes back an import. */
-    boolean undoesImport(TargetId target) {
-        return undoingImport.contains(target);
+    ChangeInfo lastChange(TargetId target) {
+        return changes.getOrDefault(target, ChangeInfo.NONE);
+    }
+
+    /** A change with the target's present policy, for a preview. */
+    ChangeInfo withPolicy(TargetId target, ChangeInfo change) {
+        return new ChangeInfo(
+                change.transaction(),
+                change.isUndo(),
+                change.isUnconfirmed(),
+                change.revision(),
+                change.deleted(),
+                !corrects(target),
+                change.undoesImport());
     }
 }

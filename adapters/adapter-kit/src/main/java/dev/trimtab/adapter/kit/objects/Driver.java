@@ -86,16 +86,33 @@ final class Driver {
         }
         Plan rest = portions.rest(plan);
         if (!rest.isEmpty()) {
-            Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, rest.puts());
-            Map<ObjectKey, JsonNode> read = readDoubtful(ledger, endpoint, present);
-            read.putAll(found);
-            List<WantedObject> harmed = client.harmed(
-                    Lazy.map(() -> held(ledger, endpoint, read)),
-                    Lazy.list(() -> at(endpoint, goal.all(), overwritten)));
-            Map<ObjectKey, WantedObject> originals = others.originals(ledger, endpoint, rest.deletes());
-            fence.check();
-            try (var writes = new Writes(client, ledger, fence, endpoint, goal.transaction())) {
-                new Run(target, rest, writes, refused).carryOut(harmed, found, originals);
+            List<Plan> batches = rest.split(client.split(endpoint, rest.puts(), rest.deletes()));
+            List<WantedObject> all = Lazy.list(() -> at(endpoint, goal.all(), overwritten));
+            Level level = rest.puts().size() + rest.deletes().size() > LOGGED_MAX ? Level.DEBUG : Level.INFO;
+            Portions.Step<Plan> send = batch -> {
+                Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, batch.puts());
+                Map<ObjectKey, JsonNode> read = readDoubtful(
+                        ledger,
+                        endpoint,
+                        batches.isEmpty()
+                                ? present
+                                : batch.keys().stream().filter(ledger::knows).toList());
+                read.putAll(found);
+                List<WantedObject> harmed = client.harmed(Lazy.map(() -> held(ledger, endpoint, read)), all);
+                Map<ObjectKey, WantedObject> originals = others.originals(ledger, endpoint, batch.deletes());
+                fence.check();
+                try (var writes = new Writes(client, ledger, fence, endpoint, goal.transaction())) {
+                    new Run(target, batch, writes, refused, level).carryOut(harmed, found, originals);
+                }
+            };
+            if (batches.isEmpty()) {
+                send.take(rest);
+            } else {
+                portions.inTurns(endpoint, batches, batch -> {
+                    send.take(batch);
+                    ledger.settle(system, batch);
+                    batch.keys().forEach(key -> drift.noteWritten(target, key));
+                });
             }
         }
         plan.puts().stream().filter(ledger::isAccepted).forEach(object -> drift.noteWritten(target, object.key()));
@@ -125,10 +142,12 @@ final class Driver {
         private final Plan plan;
         private final Writes writes;
         private final Set<String> refused;
+        private final Level level;
         private final Map<ObjectKey, JsonNode> accepted = new HashMap<>();
 
         /** @param refused gets the reasons of the refusals that did not end the run */
-        private Run(TargetId target, Plan plan, Writes writes, Set<String> refused) {
+        private Run(TargetId target, Plan plan, Writes writes, Set<String> refused, Level level) {
+            this.level = level;
             this.target = target;
             this.ledger = ledgers.of(target);
             this.plan = plan;
@@ -228,7 +247,7 @@ final class Driver {
         }
 
         private void log(ObjectKey key, String message) {
-            log.atLevel(plan.puts().size() + plan.deletes().size() > LOGGED_MAX ? Level.DEBUG : Level.INFO)
+            log.atLevel(level)
                     .addKeyValue("target", target)
                     .addKeyValue("object", client.nameInLog(key))
                     .log(message);
@@ -253,7 +272,7 @@ final class Driver {
             writes.whenAccepted(() -> {
                 toldAt.remove(key);
                 ledger.noteDeleted(system, key);
-                log(key, "object deleted");
+                log(key, writes.hasKept(key) ? "object released" : "object deleted");
             });
         }
     }

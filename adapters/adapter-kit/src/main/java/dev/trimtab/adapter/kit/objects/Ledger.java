@@ -196,6 +196,24 @@ final class Ledger extends LedgerView {
         tidy(system);
     }
 
+    /** A system accepted a batch that stands alone. The next change starts from it, also if the rest never arrives. */
+    synchronized void settle(URI system, Plan batch) {
+        for (WantedObject object : batch.puts()) {
+            if (isAccepted(object) && !batch.returned().contains(object.key())) {
+                if (!settledBody(object.key()).equals(Optional.of(object.body()))) {
+                    index.at(system).baseline(null);
+                }
+                change(object.key(), entry -> entry.settled(object));
+            }
+        }
+        for (ObjectKey key : batch.deletes()) {
+            if (settledBody(key).isPresent()) {
+                index.at(system).baseline(null);
+                change(key, LedgerEntry::unsettled);
+            }
+        }
+    }
+
     /** A system is gone for good, with all that it had. */
     synchronized void forget(URI system) {
         present(system).forEach(key -> index.put(key, null));

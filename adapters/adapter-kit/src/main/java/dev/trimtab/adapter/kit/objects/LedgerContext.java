@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.Path;
@@ -132,7 +133,18 @@ final class LedgerContext implements ClientContext {
 
     @Override
     public boolean undoesImport(ObjectKey key) {
-        return ledgers.owner(key).filter(drift::undoesImport).isPresent();
+        return ledgers.owner(key)
+                .map(drift::lastChange)
+                .filter(ChangeInfo::undoesImport)
+                .isPresent();
+    }
+
+    @Override
+    public boolean isUndo(ObjectKey key) {
+        return ledgers.owner(key)
+                .map(drift::lastChange)
+                .filter(ChangeInfo::isUndo)
+                .isPresent();
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One system with the endpoints behind it, for every target that has something there. Thread-safe.
  *
- * <p>A change is atomic, unless a refusal names its nodes. After a refusal, the accepted part is rolled back at once. If an endpoint was unreachable, the client has
+ * <p>A change is atomic, unless the client splits it or a refusal names its nodes. After a refusal, the accepted part is rolled back at once. If an endpoint was unreachable, the client has
  * {@code settleTime} to repeat the request before that happens. A background check reads the system and repairs drift.
  *
  * <p>A system that converges in the background is only {@linkplain #assign assigned} its objects. The check then sends them, and nothing is
@@ -75,7 +75,8 @@ final class ManagedSystem implements AutoCloseable {
         this.health = health;
         this.fence = fence;
         this.leftBehind = new LeftBehind(address, client, health, clock);
-        var portions = new Portions(address, client.bulkWriter(), ledgers, health, settings.checkInterval(), wake);
+        var portions = new Portions(
+                address, client.bulkWriter(), ledgers, health, settings.checkInterval(), wake, lock::hasQueuedThreads);
         this.endpoints = new Endpoints(
                 address,
                 ledgers,
@@ -112,19 +113,23 @@ final class ManagedSystem implements AutoCloseable {
             }
         } catch (BackendRefusedException e) {
             unfinished.remove(target);
-            BackendRefusedException refusal = writer.afterRefusal(target, Goal.whole(wanted, transaction), e);
-            health.changed(target, address, refusal);
-            throw refusal;
-        } catch (BackendUnavailableException e) {
-            unfinished.put(
+            throw failed(
                     target,
-                    new Unfinished(
-                            Goal.whole(wanted, transaction), clock.instant().plus(settleTime)));
-            health.changed(target, address, e);
-            throw e;
+                    Goal.whole(wanted, transaction),
+                    writer.afterRefusal(target, Goal.whole(wanted, transaction), e));
+        } catch (BackendUnavailableException e) {
+            throw failed(target, Goal.whole(wanted, transaction), e);
         } finally {
             saveAndUnlock(ledger);
         }
+    }
+
+    private BackendException failed(TargetId target, Goal goal, BackendException failure) {
+        if (failure instanceof BackendUnavailableException) {
+            unfinished.put(target, new Unfinished(goal, clock.instant().plus(settleTime)));
+        }
+        health.changed(target, address, failure);
+        return failure;
     }
 
     /** Sends the suspensions of a configuration that the system has refused. Returns whether it has taken any. */

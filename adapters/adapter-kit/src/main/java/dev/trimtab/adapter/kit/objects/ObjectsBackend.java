@@ -217,7 +217,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
         drift.set(target, info.reportsDrift());
-        drift.noteChange(target, info.undoesImport());
+        drift.noteChange(target, info);
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
@@ -346,7 +346,8 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change) {
-        var previews = new Previews(client.forTarget(target), target, ledgers.of(target), hosts, change);
+        var previews = new Previews(
+                client.forTarget(target), target, ledgers.of(target), hosts, drift.withPolicy(target, change));
         if (!translation.markedSecrets().isEmpty()) {
             List<Preview> outdated = previews.of(
                     translator(target).preview(configurations.getOrDefault(target, MissingNode.getInstance())));

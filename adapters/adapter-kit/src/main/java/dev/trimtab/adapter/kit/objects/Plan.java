@@ -2,8 +2,11 @@ package dev.trimtab.adapter.kit.objects;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What has to be done at one endpoint for it to hold what one target wants there.
@@ -30,6 +33,23 @@ record Plan(List<WantedObject> puts, Set<ObjectKey> returned, List<ObjectKey> de
                         .filter(key ->
                                 !keys.contains(key) && ledger.borrowed(key).isEmpty())
                         .toList());
+    }
+
+    /** One plan for each list of keys. */
+    List<Plan> split(List<List<ObjectKey>> batches) {
+        Map<ObjectKey, WantedObject> objects =
+                puts.stream().collect(Collectors.toMap(WantedObject::key, object -> object));
+        return batches.stream()
+                .map(keys -> new Plan(
+                        keys.stream().map(objects::get).filter(Objects::nonNull).toList(),
+                        returned,
+                        keys.stream().filter(key -> !objects.containsKey(key)).toList()))
+                .toList();
+    }
+
+    List<ObjectKey> keys() {
+        return Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                .toList();
     }
 
     boolean isEmpty() {

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands the objects of a {@link BulkWriter} to it at one system, and keeps ledger and status true. Not thread-safe. */
+/** Sends long changes to one system in turns: the objects of a {@link BulkWriter}, and split batches. Not thread-safe. */
 final class Portions {
 
     private static final Logger log = LoggerFactory.getLogger(Portions.class);
@@ -26,10 +27,12 @@ final class Portions {
     private final SystemsHealth health;
     private final Duration turn;
     private final Runnable wake;
+    private final BooleanSupplier isAwaited;
 
     /**
      * @param turn after this time no further portion begins, so that the client gets an answer and other targets get the system
      * @param wake has the check go on with the rest
+     * @param isAwaited whether somebody else waits for the system
      */
     Portions(
             URI system,
@@ -37,7 +40,9 @@ final class Portions {
             Ledgers ledgers,
             SystemsHealth health,
             Duration turn,
-            Runnable wake) {
+            Runnable wake,
+            BooleanSupplier isAwaited) {
+        this.isAwaited = isAwaited;
         this.system = system;
         this.bulk = bulk;
         this.ledgers = ledgers;
@@ -47,8 +52,8 @@ final class Portions {
     }
 
     @FunctionalInterface
-    private interface Step<T> {
-        void take(List<T> portion) throws BackendException;
+    interface Step<T> {
+        void take(T portion) throws BackendException;
     }
 
     boolean has(ObjectKey key) {
@@ -108,8 +113,23 @@ final class Portions {
         });
     }
 
+    /** Sends the batches of {@link SystemClient#split} until the turn is over, and at least one. */
+    void inTurns(URI endpoint, List<Plan> batches, Step<Plan> step) throws BackendException {
+        Instant end = Instant.now().plus(turn);
+        int left = batches.stream().mapToInt(batch -> batch.keys().size()).sum();
+        for (Plan batch : batches) {
+            step.take(batch);
+            left -= batch.keys().size();
+            if (left > 0 && (isAwaited.getAsBoolean() || Instant.now().isAfter(end))) {
+                wake.run();
+                throw BackendUnavailableException.unfinished(
+                        String.format(Locale.ROOT, "sending objects to %s: %,d left", endpoint, left));
+            }
+        }
+    }
+
     /** @param progress gets how many are left */
-    private <T> void run(TargetId target, List<T> all, Goal goal, IntFunction<String> progress, Step<T> step)
+    private <T> void run(TargetId target, List<T> all, Goal goal, IntFunction<String> progress, Step<List<T>> step)
             throws BackendException {
         Instant end = Instant.now().plus(turn);
         boolean isShown =

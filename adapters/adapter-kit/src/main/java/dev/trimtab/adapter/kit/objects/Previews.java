@@ -75,7 +75,7 @@ final class Previews {
             List<ObjectKey> deletes = leaving.getOrDefault(false, List.of()).stream()
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
-            text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes, moves)));
+            text.append(client.preview(endpoint, puts, deletes, change).orElseGet(() -> names(puts, deletes, moves)));
             text.append(drift(endpoint, puts));
             if (!deletes.isEmpty()) {
                 List<ObjectKey> released = leaving.getOrDefault(true, List.of()).stream()

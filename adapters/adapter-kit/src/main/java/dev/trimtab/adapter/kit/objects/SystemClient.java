@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
@@ -162,6 +163,23 @@ public interface SystemClient extends SharedClient {
     default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
             throws BackendException {
         return Optional.empty();
+    }
+
+    /** The same, for a client whose writes depend on the kind of change. */
+    default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change)
+            throws BackendException {
+        return preview(endpoint, puts, deletes);
+    }
+
+    /**
+     * Splits these writes into batches that stand alone: an accepted one is not rolled back. Between two, other targets get the system, and
+     * a long change is answered as unfinished. Source: ADR 129.
+     *
+     * @return each key once, with the most urgent batch first; empty for an atomic change
+     */
+    default List<List<ObjectKey>> split(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
+        return List.of();
     }
 
     /**

@@ -87,8 +87,15 @@ record SystemWriter(
         try {
             endpoints.drive(target, nothing);
         } catch (BackendException e) {
+            if (isUnfinished(e)) {
+                throw e;
+            }
             giveUp(target, e);
         }
+    }
+
+    private static boolean isUnfinished(BackendException failure) {
+        return failure instanceof BackendUnavailableException e && e.isUnfinished();
     }
 
     void giveUp(TargetId target, BackendException e) throws BackendUnavailableException {
@@ -112,8 +119,8 @@ record SystemWriter(
                 : new BackendUnavailableException(reason);
     }
 
-    /** Sends the rest of a change whose refusal names its nodes, and rolls any other back. Returns the refusal that stands. */
-    BackendRefusedException afterRefusal(TargetId target, Goal goal, BackendRefusedException first) {
+    /** Sends the rest of a change whose refusal names its nodes, and rolls any other back. Returns the refusal that stands, or how far the rest is. */
+    BackendException afterRefusal(TargetId target, Goal goal, BackendRefusedException first) {
         Map<Path, String> refused = new HashMap<>();
         BackendRefusedException last = first;
         while (!refused.keySet().containsAll(last.nodes())) {
@@ -125,7 +132,10 @@ record SystemWriter(
                 return BackendRefusedException.ofNodes(refused);
             } catch (BackendRefusedException e) {
                 last = e;
-            } catch (BackendException _) {
+            } catch (BackendException e) {
+                if (isUnfinished(e)) {
+                    return e;
+                }
                 break;
             }
         }
@@ -146,6 +156,9 @@ record SystemWriter(
         } catch (BackendRefusedException e) {
             var _ = afterRefusal(target, goal, e);
         } catch (BackendException e) {
+            if (isUnfinished(e) && !settled.equals(ledgers.of(target).settled(address))) {
+                return suspend(target, configuration); // no check goes on with a refused configuration
+            }
             log.atWarn()
                     .addKeyValue("target", target)
                     .addKeyValue("reason", e.reason())

@@ -83,6 +83,10 @@ final class Writes implements AutoCloseable {
         }
     }
 
+    boolean hasKept(ObjectKey key) {
+        return batch != null && batch.hasKept(key);
+    }
+
     /** Runs a note as soon as the writes so far are accepted. */
     void whenAccepted(Runnable note) {
         if (batch == null) {

@@ -32,6 +32,13 @@ final class Open5gsFile {
     /** OPERATOR_DETERMINED_BARRING of 3GPP TS 29.272, 7.3.29. */
     private static final String BARRED = "1";
 
+    /** The adapter for Open5GS puts it before the IMSI of a suspended card. */
+    private static final String SUSPENDED = "suspended-";
+
+    /** The core writes these for an attached device, also if it finds no document for it. */
+    private static final Set<String> OF_THE_CORE =
+            Set.of("imeisv", "mme_host", "mme_realm", "mme_timestamp", "purge_flag");
+
     private Open5gsFile() {}
 
     static boolean is(String text) {
@@ -73,19 +80,34 @@ final class Open5gsFile {
     }
 
     private static void subscriber(int line, JsonNode subscriber, SimFile file) {
+        if (subscriber.has("trimtab_requested_at") || isLeftover(subscriber)) {
+            file.note(
+                    "Documents that are no subscribers are skipped: requests to detach a device, and notes of the core.");
+            return;
+        }
         Map<Field, String> written = new EnumMap<>(Field.class);
         subscriber.properties().forEach(member -> {
             JsonNode value = member.getValue();
             switch (member.getKey()) {
-                case "imsi" -> written.put(Field.IMSI, text(value));
+                case "imsi" -> {
+                    written.put(Field.IMSI, text(value).replaceFirst("^" + SUSPENDED, ""));
+                    if (text(value).startsWith(SUSPENDED)) {
+                        written.put(Field.STATUS, "suspended");
+                    }
+                }
                 case "msisdn" -> {
                     written.put(Field.MSISDN, text(value.isArray() ? value.path(0) : value));
                     if (value.size() > 1) {
                         file.note("Of several MSISDNs of a subscriber, only the first is stored.");
                     }
                 }
-                case "subscriber_status" ->
-                    written.put(Field.STATUS, text(value).equals(BARRED) ? "suspended" : "");
+                case "subscriber_status" -> {
+                    if (text(value).equals(BARRED)) {
+                        written.put(Field.STATUS, "suspended");
+                        file.note(
+                                "A card with subscriber_status 1 becomes suspended. Open5GS ignores that field, so the card may have had service until now.");
+                    }
+                }
                 case "security" -> security(line, value, written, file);
                 default -> {
                     if (!BOOKKEEPING.contains(member.getKey())) {
@@ -95,6 +117,13 @@ final class Open5gsFile {
             }
         });
         file.add(line, written);
+    }
+
+    private static boolean isLeftover(JsonNode document) {
+        return OF_THE_CORE.stream().anyMatch(document::has)
+                && document.propertyStream()
+                        .map(Map.Entry::getKey)
+                        .allMatch(name -> OF_THE_CORE.contains(name) || name.equals("_id") || name.equals("imsi"));
     }
 
     private static void security(int line, JsonNode security, Map<Field, String> written, SimFile file) {

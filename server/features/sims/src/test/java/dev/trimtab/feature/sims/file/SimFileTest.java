@@ -154,6 +154,19 @@ final class SimFileTest {
     }
 
     @Test
+    void open5gsThatTrimtabManagesHasSuspendedCardsAndDetachRequests() {
+        SimFile file = read("""
+                {"imsi": "suspended-$IMSI", "subscriber_status": 0, "security": {"k": "$K", "opc": "$OPC"}}
+                {"imsi": "$IMSI", "mme_host": "mme.localdomain", "purge_flag": true}
+                {"imsi": "$IMSI\\u0000 (detach request)", "request_cancel_location": true, "trimtab_requested_at": 1}""");
+
+        assertThat(file.cards())
+                .extracting(Card::values)
+                .containsExactly(Map.of(Field.IMSI, IMSI, Field.K, K, Field.OPC, OPC, Field.STATUS, "suspended"));
+        assertThat(file.dropped()).isEmpty();
+    }
+
+    @Test
     void workbookKeepsTextsAndRefusesRoundedNumbers() throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var workbook = new Workbook(bytes, "test", "1.0")) {
