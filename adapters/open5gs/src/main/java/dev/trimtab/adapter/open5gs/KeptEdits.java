@@ -22,11 +22,16 @@ final class KeptEdits {
     /** By the keys of the sessions that left the configuration: whether others had removed them from the document before. */
     private final Map<String, Boolean> removedByOthers = new LinkedHashMap<>();
 
+    /** The total rate that was configured last, in the directions that others had edited and that are no longer configured. */
+    private Limit overridden = Limit.NONE;
+
     /** Reads what {@link #stored} has made. */
     KeptEdits(List<String> stored) {
         for (String text : stored) {
             JsonNode pair = parse(text);
-            if (pair.path(1).isBoolean()) {
+            if (pair.isObject()) {
+                overridden = Limit.of(pair.path("total"));
+            } else if (pair.path(1).isBoolean()) {
                 removedByOthers.put(pair.path(0).asText(), pair.path(1).asBoolean());
             } else {
                 absent.put(Session.of(pair.path(0)), Session.of(pair.path(1)));
@@ -48,6 +53,11 @@ final class KeptEdits {
                 JSON.createArrayNode().add(was.json()).add(edited.json()).toString()));
         removedByOthers.forEach((key, isRemoved) ->
                 pairs.add(JSON.createArrayNode().add(key).add(isRemoved).toString()));
+        if (!overridden.equals(Limit.NONE)) {
+            var total = JSON.createObjectNode();
+            overridden.putInto(total, "total");
+            pairs.add(total.toString());
+        }
         return pairs;
     }
 
@@ -76,8 +86,7 @@ final class KeptEdits {
     Subscriber merge(Subscriber before, Subscriber after, Subscriber held, boolean isImport) {
         removedByOthers.keySet().removeAll(held.sessionKeys());
         absent.keySet()
-                .removeIf(one ->
-                        held.sessions().stream().anyMatch(other -> other.dnn().equals(one.dnn())));
+                .removeIf(one -> hasDnn(held.sessions(), one) && !removedByOthers.containsKey(SessionEntry.key(one)));
         List<Session> added = after.sessions().stream()
                 .filter(one -> one.in(before.sessions()).isEmpty())
                 .toList();
@@ -88,7 +97,8 @@ final class KeptEdits {
         List<Session> found = new ArrayList<>(seen.sessions());
         absent.forEach((was, edited) -> {
             if (was.in(configured).isEmpty()
-                    && added.stream().anyMatch(one -> one.dnn().equals(was.dnn()))) {
+                    && (was.in(added).isPresent() || (hasDnn(added, was) && !hasDnn(held.sessions(), was)))) {
+                removedByOthers.remove(SessionEntry.key(was));
                 configured.add(was);
                 found.add(edited);
             }
@@ -116,7 +126,18 @@ final class KeptEdits {
             }
         }
         removedByOthers.keySet().removeAll(next.sessionKeys());
-        return next;
+        return next.with(next.sessions(), total(before.total(), after.total(), held.total(), next.total()));
+    }
+
+    /** An edited total rate stays when the same one is configured again. */
+    private Limit total(Limit before, Limit after, Limit held, Limit next) {
+        Limit edited = before.changed(held, Limit.NONE);
+        overridden = before.choose(after.choose(Limit.NONE, edited), overridden);
+        return before.choose(next, overridden.choose(next.changed(overridden, held), next));
+    }
+
+    private static boolean hasDnn(List<Session> sessions, Session session) {
+        return sessions.stream().anyMatch(one -> one.dnn().equals(session.dnn()));
     }
 
     /** Also if its group has moved to another slice meanwhile. */
@@ -126,8 +147,6 @@ final class KeptEdits {
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());
         return removedByOthers.getOrDefault(
-                SessionEntry.key(session),
-                ofDnn.equals(Set.of(true))
-                        && held.sessions().stream().noneMatch(one -> one.dnn().equals(session.dnn())));
+                SessionEntry.key(session), ofDnn.equals(Set.of(true)) && !hasDnn(held.sessions(), session));
     }
 }
