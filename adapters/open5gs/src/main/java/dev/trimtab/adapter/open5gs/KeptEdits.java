@@ -107,7 +107,7 @@ final class KeptEdits {
         List<Session> sessions = new ArrayList<>(next.sessions());
         for (Session was : before.sessions()) {
             was.in(seen.sessions())
-                    .filter(one -> !one.equals(was) && one.in(sessions).isEmpty())
+                    .filter(one -> !one.equals(was) && one.in(sessions).isEmpty() && !hasDnn(added, one))
                     .ifPresent(edited -> absent.put(was, edited));
         }
         sessions.removeIf(one -> one.in(added).isPresent() && isRemoved(one, held));
