@@ -117,7 +117,8 @@ public final class BenchMain {
         }
         if (isAsked(names, "fleet.")) {
             // A name without the size stands for both sizes.
-new FleetBench(folder).run(name -> isAsked(names, name) || isAsked(names, name.replaceFirst("\\d+\\.", "")), show);
+            new FleetBench(folder)
+                    .run(name -> isAsked(names, name) || isAsked(names, name.replaceFirst("\\d+\\.", "")), show);
         }
         if (isAsked(names, "keys.")) {
             new KeysBench(folder).run(show);

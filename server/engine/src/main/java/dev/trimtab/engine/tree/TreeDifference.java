@@ -173,8 +173,8 @@ final class TreeDifference {
         int kept = 0;
         if (before != null) {
             // Both mostly have the same order, which saves the look-ups.
-            PeekingIterator<MapEntryNode> next = Iterators.peekingIterator(
-                    (after == null ? List.<MapEntryNode>of() : after.body()).iterator());
+            PeekingIterator<MapEntryNode> next =
+                    Iterators.peekingIterator((after == null ? List.<MapEntryNode>of() : after.body()).iterator());
             for (MapEntryNode old : before.body()) {
                 boolean isNext = next.hasNext() && same(old, next.peek());
                 MapEntryNode now = isNext ? old : after == null ? null : after.childByArg(old.name());
