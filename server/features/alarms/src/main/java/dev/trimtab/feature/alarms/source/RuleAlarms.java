@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.model.Revision;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
@@ -51,8 +52,10 @@ public final class RuleAlarms implements AlarmSource {
 
     @Override
     public void check(Findings findings) {
+        // Beside the rules, the settings mark secrets, which no rule may watch.
+        Revision settings = targets.require(TargetId.SYSTEM).snapshot().revision();
         List<AlarmRule> now = rules.get();
-        found.check(now, (view, own) -> check(now, view, own), findings);
+        found.check(now.isEmpty() ? now : List.of(now, settings), (view, own) -> check(now, view, own), findings);
     }
 
     private void check(List<AlarmRule> all, TargetView view, Findings findings) {

@@ -27,11 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * What the leader knows of itself: backups, memory, disk, plugins, controllers, workflows and undos.
- *
- * @param disk of the data folder
- */
+/** What the leader knows of itself: backups, memory, disk, plugins, controllers, workflows and undos. */
 public final class ServerAlarms implements AlarmSource {
     private static final AlarmType BACKUP =
             new AlarmType("backup-failed", "Check the folder of backups, and the room on its disk.");
@@ -76,6 +72,7 @@ public final class ServerAlarms implements AlarmSource {
 
     private long quotasAt = -1;
 
+    /** @param disk of the data folder */
     public ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workflows, Supplier<Disk> disk) {
         this.kernel = kernel;
         this.supervisor = supervisor;
