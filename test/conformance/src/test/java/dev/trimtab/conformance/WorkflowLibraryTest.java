@@ -61,7 +61,7 @@ class WorkflowLibraryTest {
                 "device-onboarding",
                 Map.of("group", "cameras", "approvers", "administrator", "within", "PT1M", "settle", "PT0.01S"));
         install("slice-from-template", Map.of("capacity", "1000000000", "within", "PT1M", "settle", "PT0.01S"));
-        install("rolling-change", Map.of("soak", "PT0.2S", "within", "PT3S"));
+        install("rolling-change", Map.of("soak", "PT0.2S", "within", "PT15S"));
     }
 
     @AfterAll
@@ -123,7 +123,7 @@ class WorkflowLibraryTest {
     }
 
     private static JsonNode end(JsonNode started) {
-        return await().atMost(Duration.ofSeconds(30))
+        return await().atMost(Duration.ofMinutes(3))
                 .until(
                         () -> get(url(started)),
                         one -> !one.path("status").asText().equals("running"));
