@@ -37,6 +37,9 @@ final class Baselines {
     /** What others had made of a deleted document's sessions and total rate. */
     private static final String EDITED = "edited";
 
+    /** If others had edited a deleted document's phone number: the fingerprint of the card's, and theirs. */
+    private static final String EDITED_MSISDN = "edited_msisdn";
+
     private static final JsonWriterSettings WITH_TYPES =
             JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build();
 
@@ -91,7 +94,7 @@ final class Baselines {
         if (keepsDrift && before != null) {
             next = edits.merge(before, wanted, held, isImport);
         } else if (keepsDrift && Fields.texts(record, WRITTEN).contains(fingerprint(found.document()))) {
-            next = KeptEdits.restore(Fields.text(record, EDITED), wanted); // an earlier attempt has inserted it
+            next = restore(record, wanted); // an earlier attempt has inserted it
         }
         checkLoss(found.imsi(), card(found));
         if (CardTranslation.problem(next.sessions()).isPresent()
@@ -135,11 +138,15 @@ final class Baselines {
                     "msisdn",
                     Fields.texts(Fields.texts(rest, "msisdn").stream().skip(1).toList()));
         }
+        List<String> number = before == null || before.hasMsisdnOf(found.readOrRefuse())
+                ? List.of()
+                : List.of(before.msisdn(), found.secrets().msisdn());
         put(
                 card(found),
                 baseline(found, before)
                         .stored()
                         .append(REST, rest)
+                        .append(EDITED_MSISDN, Fields.texts(number))
                         .append(EDITS, Fields.texts(Fields.texts(record(card(found)), EDITS)))
                         .append(
                                 EDITED,
@@ -152,9 +159,9 @@ final class Baselines {
         checkLoss(imsi, card);
         BsonDocument record = record(card).clone();
         if (!keepsDrift) {
-            List.of(EDITS, EDITED).forEach(record::remove);
+            List.of(EDITS, EDITED, EDITED_MSISDN).forEach(record::remove);
         }
-        Subscriber next = KeptEdits.restore(Fields.text(record, EDITED), wanted);
+        Subscriber next = restore(record, wanted);
         BsonDocument rest = Fields.document(record, REST);
         var baseline = new Baseline(record);
         BsonDocument fields = rest.isEmpty() ? DocumentWrites.defaults() : rest.clone();
@@ -164,6 +171,15 @@ final class Baselines {
             put(card, record.append(WRITTEN, Fields.texts(List.of(fingerprint(fields)))));
         }
         return new Next(next, fields);
+    }
+
+    /** With what others had edited before the deletion. A card with a new phone number gets that one. */
+    private static Subscriber restore(BsonDocument record, Subscriber wanted) {
+        Subscriber next = KeptEdits.restore(Fields.text(record, EDITED), wanted);
+        List<String> number = Fields.texts(record, EDITED_MSISDN);
+        return number.size() == 2 && number.getFirst().equals(wanted.msisdn())
+                ? next.withMsisdn(number.getLast())
+                : next;
     }
 
     boolean has(String card) {

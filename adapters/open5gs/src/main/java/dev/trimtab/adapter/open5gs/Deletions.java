@@ -7,6 +7,7 @@ import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,15 @@ record Deletions(Database database) {
                 Filters.eq(id(found.imsi(), card)),
                 found.exists() ? Updates.set(BY_OTHERS, false) : Updates.setOnInsert(BY_OTHERS, true),
                 new UpdateOptions().upsert(true));
+    }
+
+    /** Only the document has the keys that others have set, so no undo could give them back. */
+    static void requireSameKeys(String imsi, Subscriber held, Subscriber card) throws BackendRefusedException {
+        if (!held.keys().equals(card.keys()) || !held.amf().equals(card.amf())) {
+            throw new BackendRefusedException(
+                    "the subscriber " + imsi
+                            + " is not deleted, since somebody has given it other keys, which no undo could restore; undo this change, run 'trimtab import', and repeat the change");
+        }
     }
 
     /** For a card that gets a document again. */

@@ -126,7 +126,21 @@ final class KeptEdits {
             }
         }
         removedByOthers.keySet().removeAll(next.sessionKeys());
-        return next.with(next.sessions(), total(before.total(), after.total(), held.total(), next.total()));
+        Limit total = total(before.total(), after.total(), held.total(), next.total());
+        Limit newlySet = before.total().choose(Limit.NONE, total);
+        return next.with(
+                next.sessions().stream()
+                        .map(one -> one.with(newlySet.choose(uncapped(one, after, held), one.rate())))
+                        .toList(),
+                total);
+    }
+
+    /** Without a configured total, a session is seen with at most the document's total. That is not its own rate, unless it is configured. */
+    private static Limit uncapped(Session session, Subscriber after, Subscriber held) {
+        Limit seen = session.rate();
+        Limit own = session.in(held.sessions()).orElse(session).rate();
+        Limit configured = session.in(after.sessions()).map(Session::rate).orElse(Limit.NONE);
+        return seen.changed(configured, Limit.NONE).choose(seen.changed(own.atMost(held.total()), own), seen);
     }
 
     /** An edited total rate stays when the same one is configured again. */

@@ -109,6 +109,19 @@ record Subscriber(
                 secrets);
     }
 
+    /** Stays as it is without its secrets. */
+    Subscriber withMsisdn(String number) {
+        return secrets == null
+                ? this
+                : of(
+                        new Secrets(secrets.k(), secrets.opc(), secrets.op(), number, secrets.firstSqn()),
+                        amf,
+                        isSuspended,
+                        sessions,
+                        total,
+                        oldAddresses);
+    }
+
     Subscriber mapOptions(UnaryOperator<SessionOptions> map) {
         return new Subscriber(
                 keys,

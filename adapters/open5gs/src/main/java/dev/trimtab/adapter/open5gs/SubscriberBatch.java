@@ -201,7 +201,11 @@ final class SubscriberBatch implements Batch {
                             || DocumentWrites.id(found.imsi())
                                     .equals(found.document().get("_id")))) {
                 try {
-                    var _ = found.readOrRefuse();
+                    Subscriber held = found.readOrRefuse();
+                    if (reportsDrift(found.imsi())) {
+                        Deletions.requireSameKeys(
+                                found.imsi(), held, accepted(found.imsi()).orElse(held));
+                    }
                     own.add(found);
                 } catch (BackendRefusedException e) {
                     refuse(found.imsi(), e.reason());
@@ -358,7 +362,7 @@ final class SubscriberBatch implements Batch {
             inserts.add(DocumentWrites.insert(
                     imsi,
                     wanted(imsi),
-                    secrets,
+                    Objects.requireNonNull(next.subscriber().secrets()),
                     Objects.requireNonNull(numbers.get(secrets.card(imsi))),
                     next.fields()));
         }
