@@ -27,17 +27,19 @@ import org.jspecify.annotations.Nullable;
 final class FleetDeployer implements Deployer {
     private static final Duration REACTION = Duration.ofMinutes(1);
 
+    /** Annotations: the ids of the failures that Fleet showed when a spec was written, and when that was. */
+    private static final String OLD_FAILURES = "trimtab.dev/old-failures";
+
+    private static final String CHANGED = "trimtab.dev/changed";
+
     private final Owner owner;
     private final FleetManager manager;
     private final Shared shared;
-    private final Map<String, OldFailures> oldFailures = new HashMap<>();
-    private List<String> leftBehind = List.of();
 
-    /**
-     * What Fleet showed when a spec was written. Its conditions name no generation, so the same words count for the new spec only after Fleet
-     * has had the time to replace them.
-     */
-    private record OldFailures(Set<String> words, Instant until) {}
+    /** By release with an old failure: the agent's first known check-in after the change. */
+    private final Map<String, Instant> checkIns = new HashMap<>();
+
+    private List<String> leftBehind = List.of();
 
     FleetDeployer(String cluster, FleetManager manager, Shared shared) {
         this.owner = shared.owner(cluster);
@@ -80,10 +82,11 @@ final class FleetDeployer implements Deployer {
             List<ObjectNode> deployments =
                     namespace.isEmpty() ? List.of() : client.list(FleetObjects.BUNDLE_DEPLOYMENT, namespace, "");
             Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
-            oldFailures.values().removeIf(old -> old.until().isBefore(Instant.now()));
+            Instant seen = cluster.map(FleetDeployer::lastSeen).orElse(Instant.MIN);
+            checkIns.keySet().removeIf(id -> releases.stream().noneMatch(release -> release.is(id)));
             for (ReleaseSpec release : releases) {
                 if (ledger.owns(release.id())) { // otherwise the configuration has changed meanwhile
-                    statuses.put(release, converge(release, deployments));
+                    statuses.put(release, converge(release, deployments, seen));
                 }
             }
             ledger.sawFirstRevision(firstRevisions);
@@ -146,7 +149,7 @@ final class FleetDeployer implements Deployer {
             return List.of(objects.secretName(id), owner.name(id));
         }
 
-        private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments)
+        private ReleaseStatus converge(ReleaseSpec release, List<ObjectNode> deployments, Instant seen)
                 throws BackendUnavailableException {
 
             try {
@@ -162,8 +165,8 @@ final class FleetDeployer implements Deployer {
                 JsonNode present =
                         helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
                 OwnedObjects.Held held = release.chart().isGit()
-                        ? gitRepos.put(objects.gitRepo(release))
-                        : helmOps.put(objects.helmOp(release, key, secretVersion, present, deployments));
+                        ? put(gitRepos, objects.gitRepo(release), deployments)
+                        : put(helmOps, objects.helmOp(release, key, secretVersion, present, deployments), deployments);
                 if (FleetStatus.isFirstRevision(held.object(), deployments)) {
                     firstRevisions.add(release.id());
                 }
@@ -174,7 +177,7 @@ final class FleetDeployer implements Deployer {
                             "",
                             "somebody else has changed '" + owner.name(release.id()) + "' on the Fleet manager");
                 }
-                return status(release, held, deployments);
+                return status(release, held.object(), deployments, seen);
             } catch (BackendException e) {
                 if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                     throw silent;
@@ -211,20 +214,40 @@ final class FleetDeployer implements Deployer {
             }
         }
 
-        private ReleaseStatus status(ReleaseSpec release, OwnedObjects.Held held, List<ObjectNode> deployments) {
-            if (held.isNew()) {
-                Set<String> words = FleetStatus.failures(held.object(), deployments);
-                oldFailures.compute(
-                        release.id(),
-                        (_, _) -> words.isEmpty()
-                                ? null
-                                : new OldFailures(words, Instant.now().plus(REACTION)));
+        private OwnedObjects.Held put(OwnedObjects kind, ObjectNode wanted, List<ObjectNode> deployments)
+                throws BackendException {
+            List<String> ids = kind.find(wanted.at("/metadata/name").asText()).stream()
+                    .flatMap(source -> FleetStatus.failures(source, deployments).stream())
+                    .map(FleetStatus.Failure::id)
+                    .toList();
+            return kind.put(
+                    wanted,
+                    ids.isEmpty()
+                            ? Map.of()
+                            : Map.of(
+                                    OLD_FAILURES,
+                                    String.join(" ", ids),
+                                    CHANGED,
+                                    Instant.now().toString()));
+        }
+
+        /** Fleet's conditions name no generation, so an old failure counts for a new spec only after Fleet has had the time to replace it. */
+        private ReleaseStatus status(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments, Instant seen) {
+            ReleaseStatus status = FleetStatus.of(release, source, deployments);
+            JsonNode annotations = source.at("/metadata/annotations");
+            Instant changed = time(annotations.path(CHANGED));
+            if (changed == null || status.health() != Health.FAILED) {
+                return status;
             }
-            ReleaseStatus status = FleetStatus.of(release, held.object(), deployments);
-            OldFailures old = oldFailures.get(release.id());
-            return old != null
-                            && status.health() == Health.FAILED
-                            && old.words().contains(status.message())
+            Instant checkIn =
+                    checkIns.merge(release.id(), seen, (first, last) -> first.isAfter(changed) ? first : last);
+            Instant agentKnows = checkIn.isAfter(changed) ? checkIn : Instant.MAX;
+            List<String> ids = List.of(annotations.path(OLD_FAILURES).asText().split(" ", -1));
+            boolean isOld = FleetStatus.failures(source, deployments).stream()
+                    .filter(failure -> failure.words().equals(status.message()) && ids.contains(failure.id()))
+                    .map(failure -> failure.isFromAgent() ? agentKnows : changed)
+                    .anyMatch(Instant.now().minus(REACTION)::isBefore);
+            return isOld
                     ? new ReleaseStatus(Health.PROGRESSING, "", "Fleet still shows the failure from before the change")
                     : status;
         }
@@ -261,8 +284,12 @@ final class FleetDeployer implements Deployer {
     }
 
     private static @Nullable Instant lastSeen(JsonNode cluster) {
+        return time(cluster.at("/status/agent/lastSeen"));
+    }
+
+    private static @Nullable Instant time(JsonNode text) {
         try {
-            return Instant.parse(cluster.at("/status/agent/lastSeen").asText());
+            return Instant.parse(text.asText());
         } catch (DateTimeParseException _) {
             return null;
         }

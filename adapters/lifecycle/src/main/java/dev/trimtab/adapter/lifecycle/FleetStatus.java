@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +21,9 @@ final class FleetStatus {
     /** In the words of Helm 4 and of Helm 3. */
     private static final Pattern ONLY_GLOBAL = Pattern.compile("following chart\\(s\\):\\s+\\S+:\\s+- "
             + "(at '': additional properties 'global'|\\(root\\): Additional property global is) not allowed\\s*$");
+
+    /** @param id is made of the condition's time, which changes with its words. A digest of those could betray a secret. */
+    record Failure(String words, String id, boolean isFromAgent) {}
 
     private FleetStatus() {}
 
@@ -47,17 +49,17 @@ final class FleetStatus {
                 .orElseGet(() -> waiting(source, release));
     }
 
-    /** The words of all failures that Fleet shows for a release at present. */
-    static Set<String> failures(JsonNode source, List<ObjectNode> deployments) {
+    /** All failures that Fleet shows for a release at present. */
+    static List<Failure> failures(JsonNode source, List<ObjectNode> deployments) {
         return Stream.concat(
                         refusal(source).stream(),
                         own(source, deployments).stream().flatMap(deployment -> error(deployment).stream()))
-                .collect(Collectors.toSet());
+                .toList();
     }
 
     /** Whether the chart's schema refuses the value {@code global}, and nothing else. */
     static boolean refusesOnlyGlobal(JsonNode source, List<ObjectNode> deployments) {
-        return failures(source, deployments).stream().anyMatch(ONLY_GLOBAL.asPredicate());
+        return failures(source, deployments).stream().map(Failure::words).anyMatch(ONLY_GLOBAL.asPredicate());
     }
 
     /** Whether the agent reports Helm's revision 1. A release that it has taken over has a later one. */
@@ -79,25 +81,29 @@ final class FleetStatus {
 
     private static ReleaseStatus waiting(JsonNode source, ReleaseSpec release) {
         return refusal(source)
-                .map(words -> new ReleaseStatus(Health.FAILED, "", words))
+                .map(failure -> new ReleaseStatus(Health.FAILED, "", failure.words()))
                 .orElse(new ReleaseStatus(
                         Health.PROGRESSING, "", "Fleet has not sent " + release.version() + " to the cluster yet"));
     }
 
-    private static Optional<String> refusal(JsonNode source) {
+    private static Optional<Failure> refusal(JsonNode source) {
         return failure(source, "Accepted", "False").or(() -> failure(source, "Stalled", "True"));
     }
 
     /** After an error that trying again does not mend, the agent marks the deployment as applied, and says why in {@code Installed}. */
-    private static Optional<String> error(JsonNode deployment) {
+    private static Optional<Failure> error(JsonNode deployment) {
         return failure(deployment, isApplied(deployment) ? "Installed" : "Deployed", "False")
-                .map(words -> "ErrApplied: " + words);
+                .map(failure -> new Failure(
+                        "ErrApplied: " + failure.words(),
+                        failure.id() + "/"
+                                + deployment.at("/status/appliedDeploymentID").asText(),
+                        true));
     }
 
     /** Fleet's own order of states. */
     private static ReleaseStatus of(JsonNode deployment, String running) {
         JsonNode status = deployment.path("status");
-        Optional<String> error = error(deployment);
+        Optional<String> error = error(deployment).map(Failure::words);
         if (error.filter(OLD_COPY.asPredicate()).isPresent()) {
             return new ReleaseStatus(
                     Health.PROGRESSING, "", "Fleet has not copied the secret values to the cluster yet");
@@ -140,12 +146,15 @@ final class FleetStatus {
                 .replaceFirst("^;", ":");
     }
 
-    private static Optional<String> failure(JsonNode object, String type, String status) {
+    private static Optional<Failure> failure(JsonNode object, String type, String status) {
         return object.at("/status/conditions")
                 .valueStream()
                 .filter(condition -> condition.path("type").asText().equals(type)
                         && condition.path("status").asText().equals(status))
-                .map(condition -> condition.path("message").asText(type))
+                .map(condition -> new Failure(
+                        condition.path("message").asText(type),
+                        type + "/" + condition.path("lastUpdateTime").asText(),
+                        false))
                 .findFirst();
     }
 

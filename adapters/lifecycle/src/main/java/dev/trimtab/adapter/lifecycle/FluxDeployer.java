@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** Follows one cluster whose files the {@link ConfigRepo} commits. Where there are credentials, it writes the Secrets and reads the status. */
 final class FluxDeployer implements Deployer {
+    /** On a Secret: the resource version at which the HelmRelease's status was about earlier values. */
+    private static final String OLD_STATUS = "trimtab.dev/old-status";
+
     private final Owner owner;
     private final ConfigRepo repo;
     private final Shared shared;
@@ -135,11 +138,21 @@ final class FluxDeployer implements Deployer {
     private ReleaseStatus withSecret(
             ReleaseSpec release, OwnedObjects secrets, JsonNode helmRelease, ReleaseStatus status)
             throws BackendException {
-        boolean isNew = secrets.put(objects.secret(release)).isNew();
         var now = new Attempt(
                 Owner.digest(release.values().all().toString()),
                 helmRelease.at("/status/lastAttemptedConfigDigest").asText(),
                 helmRelease.at("/status/conditions").toString());
+        Attempt known = attempts.getOrDefault(release.id(), now);
+        boolean expectsAttempt = status.health() == Health.FAILED
+                || !(known.values().isEmpty() || known.values().equals(now.values()));
+        String version = helmRelease.at("/metadata/resourceVersion").asText();
+        OwnedObjects.Held secret =
+                secrets.put(objects.secret(release), expectsAttempt ? Map.of(OLD_STATUS, version) : Map.of());
+        boolean isNew = secret.isNew()
+                || version.equals(secret.object()
+                        .at("/metadata/annotations")
+                        .path(OLD_STATUS)
+                        .textValue());
         Attempt last = attempts.computeIfAbsent(
                 release.id(), _ -> isNew ? new Attempt("", now.configDigest(), now.conditions()) : now);
         boolean isOld = !last.values().equals(now.values())

@@ -72,6 +72,11 @@ final class OwnedObjects {
     }
 
     Held put(ObjectNode wanted) throws BackendException {
+        return put(wanted, Map.of());
+    }
+
+    /** @param annotations go with a write, but cause none */
+    Held put(ObjectNode wanted, Map<String, String> annotations) throws BackendException {
         boolean wasPut = wasPut(wanted);
         String digest = Owner.digest(wanted.toString());
         wanted.withObject("/metadata/labels").put(Owner.DIGEST, digest);
@@ -88,6 +93,8 @@ final class OwnedObjects {
                     .addKeyValue("object", name(held))
                     .log("drift found, repairing it");
         }
+        annotations.forEach(
+                (key, value) -> wanted.withObject("/metadata/annotations").put(key, value));
         fence.check();
         return new Held(client.apply(kind, wanted), false, true);
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -83,7 +85,7 @@ final class Redactor {
                 .toList();
     }
 
-    /** A text as it is, and between the quotes of JSON, Go's JSON, Go, Helm's schema check and YAML. */
+    /** A text as it is, after Helm's {@code urlquery}, and between the quotes of JSON, Go's JSON, Go, Helm's schema check and YAML. */
     private static Stream<String> quotations(String text) {
         String quoted = TextNode.valueOf(text).toString();
         String json = quoted.substring(1, quoted.length() - 1);
@@ -92,6 +94,9 @@ final class Redactor {
                 .replaceAll(found -> goEscape(found.group().codePointAt(0)));
         return Stream.of(
                 text,
+                URLEncoder.encode(text, StandardCharsets.UTF_8)
+                        .replace("*", "%2A")
+                        .replace("%7E", "~"),
                 json,
                 json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026"),
                 go,

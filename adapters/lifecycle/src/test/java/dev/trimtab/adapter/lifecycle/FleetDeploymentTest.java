@@ -15,6 +15,7 @@ import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +149,41 @@ final class FleetDeploymentTest {
         adapter.pin("edge-01", "2.0.0");
 
         adapter.expectOn("edge-01", "health=progressing", "from before the change");
+    }
+
+    @Test
+    void failureFromBeforeAChangeStaysOldAfterARestartUntilTheAgentIsBack() throws IOException {
+        clusters.fleet().setSchema(values -> values.contains("WRONG") ? "- WRONG is too short" : "");
+        adapter.update(VALUE, "{'secret':'WRONG'}");
+        clusters.names().forEach(cluster -> adapter.expectOn(cluster, "(secret) is too short"));
+        clusters.fleet().setOffline("edge-01", true);
+        checkIn("edge-01", Duration.ofMinutes(10));
+        adapter.update(VALUE, "{'secret':'second'}");
+        adapter.expectOn("edge-01", "from before the change");
+        adapter.close();
+        ObjectNode aged = helmOp("edge-01");
+        aged.withObject("/metadata/annotations")
+                .put(
+                        "trimtab.dev/changed",
+                        Instant.now().minus(Duration.ofMinutes(5)).toString());
+        manager.apply(FleetStandIn.HELM_OP, aged);
+        ObjectNode configuration = clusters.configuration(List.of("hello"));
+        configuration
+                .withArray("/trimtab-lifecycle:bundle/0/release/0/value")
+                .addObject()
+                .put("path", "a")
+                .put("secret", "second");
+
+        adapter = new RunningAdapter(context, folder);
+        adapter.replace("/", configuration);
+
+        adapter.expect("/cluster[name=edge-01]/state", "connection=online");
+        assertThat(adapter.reported() + helmOp("edge-01") + context.storage().read(""))
+                .doesNotContain("WRONG");
+        adapter.expectOn("edge-01", "from before the change");
+        assertThat(helmOp("edge-01").path("spec")).isEqualTo(aged.path("spec"));
+        checkIn("edge-01", Duration.ofMinutes(2));
+        adapter.expectOn("edge-01", "health=failed");
     }
 
     @ParameterizedTest
@@ -420,6 +456,14 @@ final class FleetDeploymentTest {
                 .isThrownBy(() -> new LifecycleAdapter()
                         .start(RunningAdapter.context(folder).option("helm", "other")))
                 .withMessageContaining("no option 'helm'");
+    }
+
+    private void checkIn(String name, Duration ago) {
+        ObjectNode cluster =
+                manager.get(FleetStandIn.CLUSTER, FleetStandIn.WORKSPACE, name).orElseThrow();
+        cluster.withObject("/status/agent")
+                .put("lastSeen", Instant.now().minus(ago).toString());
+        manager.setStatus(FleetStandIn.CLUSTER, cluster, cluster.withObjectProperty("status"));
     }
 
     private ObjectNode helmOp(String cluster) {

@@ -39,20 +39,24 @@ final class GitDeploymentTest {
         repository = LocalRepository.create(folder.resolve("sites.git"));
         flux = new FluxStandIn(harbour.store(), repository, "clusters/harbour");
         context = RunningAdapter.context(folder);
+        start("hunter2");
+        adapter.expectOn("harbour", "health=progressing", "has not applied the commit");
+        awaitCommits(1);
+        flux.sync();
+        adapter.expectOn("harbour", "health=ready", "running-version=1.0.0");
+    }
+
+    private void start(String secret) throws IOException {
         adapter = new RunningAdapter(context, folder);
         adapter.replace(
                 "/",
                 ExampleDeployment.hello(
                         "'repository':'oci://registry.example.org/charts'",
-                        "{'path':'greeting','text':'no: #1'},{'path':'login.password','secret':'hunter2'}",
+                        "{'path':'greeting','text':'no: #1'},{'path':'login.password','secret':'" + secret + "'}",
                         """
                 'trimtab-lifecycle:config-repo':[{'name':'sites','url':'%s'}],
                 'trimtab-lifecycle:cluster':[{'name':'blind','method':'git','config-repo':'sites'},
                   {'name':'harbour','method':'git','config-repo':'sites','api-server':'%s'}]""".formatted(repository.folder(), harbour.url())));
-        adapter.expectOn("harbour", "health=progressing", "has not applied the commit");
-        awaitCommits(1);
-        flux.sync();
-        adapter.expectOn("harbour", "health=ready", "running-version=1.0.0");
     }
 
     @AfterEach
@@ -165,6 +169,21 @@ final class GitDeploymentTest {
             flux.sync();
             assertThat(adapter.get("/cluster[name=harbour]/state")).contains("\"ready\"");
         });
+    }
+
+    @Test
+    void statusFromBeforeANewSecretDoesNotCountAfterARestart() throws IOException {
+        adapter.update("/bundle[name=hello]/release[name=web]/value[path=login.password]", "{'secret':'hunter3'}");
+        adapter.expectOn("harbour", "has not read the secret values");
+        adapter.close();
+
+        start("hunter3");
+
+        adapter.expect("/cluster[name=harbour]/state", "connection=online");
+        assertThat(adapter.reported()).doesNotContain("\"ready\"");
+        adapter.expectOn("harbour", "has not read the secret values");
+        flux.sync();
+        adapter.expectOn("harbour", "health=ready");
     }
 
     @Test

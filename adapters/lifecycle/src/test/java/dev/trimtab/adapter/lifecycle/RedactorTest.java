@@ -24,6 +24,12 @@ final class RedactorTest {
     }
 
     @Test
+    void secretInAUrlQueryIsRemoved() {
+        assertThat(Redactor.redact("got LEAK%22a%5C%3Cb+1~%2A%C3%A9", List.of("LEAK\"a\\<b 1~*é")))
+                .isEqualTo("got (secret)");
+    }
+
+    @Test
     void valueThatASchemaRefusesIsRemovedAlthoughItIsNoLongerKnown() {
         assertThat(Redactor.redact("- at '/auth/password': 'it\\'s old' does not match pattern '^S3'", List.of()))
                 .isEqualTo("- at '/auth/password': the value does not match pattern '^S3'");
