@@ -112,7 +112,7 @@ public final class Accounting {
                 STATUSES.contains(status) ? status : "not-sent",
                 member(json, "reason"),
                 member(json, "enforced"),
-                json.path("awaits-attach").asBoolean()));
+                Boolean.parseBoolean(member(json, "awaits-attach"))));
     }
 
     private static String member(JsonNode entry, String name) {

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.model.Revision;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
@@ -19,6 +18,7 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.function.Predicate;
