@@ -76,7 +76,8 @@ public final class OldCiphertext {
     public Set<String> in(Path folder) throws IOException {
         Set<String> found = new TreeSet<>();
         forEachFile(folder, (file, bytes) -> {
-            byte[] all = bytes.array();
+            byte[] all = new byte[bytes.limit()];
+            bytes.get(0, all);
             long start = 0;
             for (int at = 1 - Long.BYTES; at + BLOCK_BYTES <= all.length; at++) {
                 start = (start << Byte.SIZE) | (all[at + Long.BYTES - 1] & 0xff);

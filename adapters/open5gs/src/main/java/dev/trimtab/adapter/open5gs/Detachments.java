@@ -69,7 +69,7 @@ record Detachments(Database database, List<Core> cores, Fence fence) {
         if (!cores.stream().allMatch(Core::hssFollowsChanges)) {
             return NOT_FOLLOWED;
         }
-        return cores.stream().allMatch(core -> core.uris().get(database) instanceof DbUri uri && uri.awaitsPrimary())
+        return cores.stream().map(core -> core.uris().get(database)).allMatch(uri -> uri != null && uri.awaitsPrimary())
                 ? FOLLOWED
                 : MAY_BE_LOST;
     }

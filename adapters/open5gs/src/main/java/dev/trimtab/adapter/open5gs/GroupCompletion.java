@@ -91,8 +91,10 @@ record GroupCompletion(
 
     private long served(List<WantedObject> subscribers) {
         return subscribers.stream()
-                .filter(object -> documents.get(object.key()) instanceof Subscriber held
-                        && Subscriber.of(object.body()).isServedBy(held))
+                .filter(object -> {
+                    Subscriber held = documents.get(object.key());
+                    return held != null && Subscriber.of(object.body()).isServedBy(held);
+                })
                 .count();
     }
 

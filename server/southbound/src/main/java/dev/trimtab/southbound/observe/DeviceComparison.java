@@ -61,7 +61,7 @@ public final class DeviceComparison {
         EXCLUSIVE
     }
 
-    /** @param last null unless this is a drift check */
+    /** Only a drift check has a {@code last} comparison. */
     public static Observed of(
             BackendContext context,
             TargetSnapshot given,
