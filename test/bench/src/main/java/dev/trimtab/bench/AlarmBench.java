@@ -6,6 +6,7 @@ import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -152,7 +153,7 @@ final class AlarmBench {
                 var client = new Client(server);
                 var rest = new Clients(server);
                 var portal = new AdminClient(server)) {
-            closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
+            closedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String unreachable =
                     ",\"connection\":{\"address\":\"127.0.0.1\",\"port\":" + closedPort.getLocalPort() + "}";
             addTargets(client, i -> i < ON_FIRST_PAGE ? unreachable : "");

@@ -38,6 +38,8 @@ class ReplicaSetTest extends DatabaseFixture {
             new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false);
 
     private final Phone phone = Operator.phone(1);
+
+    @SuppressWarnings("NullAway.Init") // made before its first use
     private RealMongoDb second;
 
     @Override
