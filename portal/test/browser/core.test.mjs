@@ -9,6 +9,7 @@ import { home, Portal } from './server.mjs';
 
 const GROUP = '/site[site-id=berlin]/device-group[device-group-id=cameras]';
 const folder = mkdtempSync(join(tmpdir(), 'trimtab-core-'));
+const uplink = page => page.getByRole('group', { name: /^Bandwidth of each device/ }).getByLabel('Uplink');
 let portal, core, adapter;
 
 before(async () => {
@@ -53,7 +54,7 @@ describe('an enterprise with a mobile core', () => {
     await portal.request('PUT', '/api/v1/targets/factory/data', enterprise(), 'application/yang-data+json');
 
     await page.goto(`${portal.url}/portal/targets/factory/edit?path=${GROUP}`);
-    await page.getByLabel(/^\s*Uplink( optional)?\s*$/).fill('31000000');
+    await uplink(page).fill('31000000');
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByRole('link', { name: 'Changes 1' }).click();
     await page.getByLabel('Why').fill('more for the night shift');
@@ -86,7 +87,7 @@ describe('an enterprise with a mobile core', () => {
     await page.getByRole('link', { name: 'in effect', exact: true }).waitFor();
 
     await visit(GROUP, '/edit');
-    await page.getByLabel(/^\s*Uplink( optional)?\s*$/).fill('32000000');
+    await uplink(page).fill('32000000');
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByText('changed by you, not committed').waitFor();
     assert.equal(await page.locator('tt-target-sync').count(), 0);
