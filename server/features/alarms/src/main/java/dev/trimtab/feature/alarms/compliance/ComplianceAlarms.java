@@ -13,7 +13,6 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.feature.alarms.source.TargetCache;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.RowQuestion;
 import java.time.InstantSource;

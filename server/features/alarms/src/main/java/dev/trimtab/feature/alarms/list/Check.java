@@ -2,7 +2,6 @@ package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Finding;
-import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +10,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** What one check of a source has found. For one thread. */
-final class Check implements Findings {
+final class Check extends KeptAlarms {
     /** Of one source, so that none can fill the heap. */
     static final int FOUND_MAX = 10_000;
 
@@ -20,8 +19,6 @@ final class Check implements Findings {
     private final Map<AlarmId, Finding> found = new HashMap<>();
     private final Map<TargetId, Integer> counts = new HashMap<>();
 
-    private final List<Predicate<AlarmId>> kept = new ArrayList<>();
-    private final List<Predicate<AlarmId>> keptBriefly = new ArrayList<>();
     private final List<Causes.Link> links = new ArrayList<>();
     private final Predicate<AlarmId> isRaised;
     private boolean hasOverflowed;
@@ -52,30 +49,12 @@ final class Check implements Findings {
     }
 
     @Override
-    public void keep(Predicate<AlarmId> unknown) {
-        kept.add(unknown);
-    }
-
-    @Override
-    public void keepBriefly(Predicate<AlarmId> unknown) {
-        keptBriefly.add(unknown);
-    }
-
-    @Override
     public boolean isRaised(AlarmId id) {
         return isRaised.test(id);
     }
 
     Map<AlarmId, Finding> found() {
         return found;
-    }
-
-    boolean keeps(AlarmId id) {
-        return kept.stream().anyMatch(unknown -> unknown.test(id));
-    }
-
-    boolean keepsBriefly(AlarmId id) {
-        return keptBriefly.stream().anyMatch(unknown -> unknown.test(id));
     }
 
     boolean hasOverflowed() {

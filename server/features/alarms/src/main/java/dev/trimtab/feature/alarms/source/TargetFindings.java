@@ -7,6 +7,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.feature.alarms.list.KeptAlarms;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,9 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks only the targets that have changed, and repeats what was found at the others. For one thread. */
@@ -62,20 +62,18 @@ public final class TargetFindings {
         }
         lastChange = newest;
         recordings.values().forEach(one -> one.found.forEach(step -> step.accept(findings)));
-        findings.keep(id -> keeps(id, one -> one.kept));
-        findings.keepBriefly(id -> keeps(id, one -> one.keptBriefly));
+        findings.keep(id -> keeps(id, Recording::keeps));
+        findings.keepBriefly(id -> keeps(id, Recording::keepsBriefly));
     }
 
-    private boolean keeps(AlarmId id, Function<Recording, List<Predicate<AlarmId>>> kind) {
+    private boolean keeps(AlarmId id, BiPredicate<Recording, AlarmId> kind) {
         Recording recording = recordings.get(id.target());
-        return recording != null && kind.apply(recording).stream().anyMatch(unknown -> unknown.test(id));
+        return recording != null && kind.test(recording, id);
     }
 
     /** What the check of one target has said and asked. */
-    private static final class Recording implements Findings {
+    private static final class Recording extends KeptAlarms {
         private final List<Consumer<Findings>> found = new ArrayList<>();
-        private final List<Predicate<AlarmId>> kept = new ArrayList<>();
-        private final List<Predicate<AlarmId>> keptBriefly = new ArrayList<>();
         private final Map<AlarmId, Boolean> asked = new HashMap<>();
 
         /** Null after the check, so that the findings of earlier checks do not stay on the heap. */
@@ -88,7 +86,7 @@ public final class TargetFindings {
         /** Returns whether it has anything. */
         boolean end() {
             all = null;
-            return !(found.isEmpty() && kept.isEmpty() && keptBriefly.isEmpty() && asked.isEmpty());
+            return !(found.isEmpty() && keepsNothing() && asked.isEmpty());
         }
 
         boolean isOutdated(Findings now) {
@@ -103,16 +101,6 @@ public final class TargetFindings {
         @Override
         public void explain(AlarmId cause, AlarmId effects) {
             found.add(findings -> findings.explain(cause, effects));
-        }
-
-        @Override
-        public void keep(Predicate<AlarmId> unknown) {
-            kept.add(unknown);
-        }
-
-        @Override
-        public void keepBriefly(Predicate<AlarmId> unknown) {
-            keptBriefly.add(unknown);
         }
 
         @Override

@@ -1,4 +1,4 @@
-package dev.trimtab.feature.alarms.source;
+package dev.trimtab.feature.alarms.compliance;
 
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.model.TargetId;
@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A result for each target, computed again only when what it depends on has changed. For one thread. */
-public final class TargetCache<T> {
+final class TargetCache<T> {
     private Map<TargetId, Entry<T>> entries = Map.of();
 
     private record Entry<T>(Object version, T result) {}
 
     /** The results for these targets. A {@code version} is equal for as long as the result is, and must not hold the tree. */
-    public List<T> of(List<TargetView> views, Function<TargetView, Object> version, Function<TargetView, T> compute) {
+    List<T> of(List<TargetView> views, Function<TargetView, Object> version, Function<TargetView, T> compute) {
         Map<TargetId, Entry<T>> next = new HashMap<>();
         for (TargetView view : views) {
             Entry<T> known = entries.get(view.snapshot().target());
