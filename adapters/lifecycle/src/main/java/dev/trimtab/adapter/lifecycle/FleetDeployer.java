@@ -9,9 +9,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,19 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Deploys to one cluster through its Fleet manager. */
 final class FleetDeployer implements Deployer {
-    private static final Duration REACTION = Duration.ofMinutes(1);
-
-    /** Annotations: the ids of the failures that Fleet showed when a spec was written, and when that was. */
-    private static final String OLD_FAILURES = "trimtab.dev/old-failures";
-
-    private static final String CHANGED = "trimtab.dev/changed";
-
     private final Owner owner;
     private final FleetManager manager;
     private final Shared shared;
-
-    /** By release with an old failure: the agent's first known check-in after the change. */
-    private final Map<String, Instant> checkIns = new HashMap<>();
+    private final OldFleetFailures oldFailures = new OldFleetFailures();
 
     private List<String> leftBehind = List.of();
 
@@ -83,7 +72,7 @@ final class FleetDeployer implements Deployer {
                     namespace.isEmpty() ? List.of() : client.list(FleetObjects.BUNDLE_DEPLOYMENT, namespace, "");
             Map<ReleaseSpec, ReleaseStatus> statuses = new HashMap<>();
             Instant seen = cluster.map(FleetDeployer::lastSeen).orElse(Instant.MIN);
-            checkIns.keySet().removeIf(id -> releases.stream().noneMatch(release -> release.is(id)));
+            oldFailures.retain(releases);
             for (ReleaseSpec release : releases) {
                 if (ledger.owns(release.id())) { // otherwise the configuration has changed meanwhile
                     statuses.put(release, converge(release, deployments, seen));
@@ -165,8 +154,11 @@ final class FleetDeployer implements Deployer {
                 JsonNode present =
                         helmOps.find(owner.name(release.id())).orElseGet(JsonNodeFactory.instance::objectNode);
                 OwnedObjects.Held held = release.chart().isGit()
-                        ? put(gitRepos, objects.gitRepo(release), deployments)
-                        : put(helmOps, objects.helmOp(release, key, secretVersion, present, deployments), deployments);
+                        ? OldFleetFailures.put(gitRepos, objects.gitRepo(release), deployments)
+                        : OldFleetFailures.put(
+                                helmOps,
+                                objects.helmOp(release, key, secretVersion, present, deployments),
+                                deployments);
                 if (FleetStatus.isFirstRevision(held.object(), deployments)) {
                     firstRevisions.add(release.id());
                 }
@@ -177,7 +169,7 @@ final class FleetDeployer implements Deployer {
                             "",
                             "somebody else has changed '" + owner.name(release.id()) + "' on the Fleet manager");
                 }
-                return status(release, held.object(), deployments, seen);
+                return oldFailures.status(release, held.object(), deployments, seen);
             } catch (BackendException e) {
                 if (e instanceof BackendUnavailableException silent && silent.isSilence()) {
                     throw silent;
@@ -213,44 +205,6 @@ final class FleetDeployer implements Deployer {
                                 + " needs the key " + FleetObjects.PLAIN_HTTP_KEY + " with the value true");
             }
         }
-
-        private OwnedObjects.Held put(OwnedObjects kind, ObjectNode wanted, List<ObjectNode> deployments)
-                throws BackendException {
-            List<String> ids = kind.find(wanted.at("/metadata/name").asText()).stream()
-                    .flatMap(source -> FleetStatus.failures(source, deployments).stream())
-                    .map(FleetStatus.Failure::id)
-                    .toList();
-            return kind.put(
-                    wanted,
-                    ids.isEmpty()
-                            ? Map.of()
-                            : Map.of(
-                                    OLD_FAILURES,
-                                    String.join(" ", ids),
-                                    CHANGED,
-                                    Instant.now().toString()));
-        }
-
-        /** Fleet's conditions name no generation, so an old failure counts for a new spec only after Fleet has had the time to replace it. */
-        private ReleaseStatus status(ReleaseSpec release, JsonNode source, List<ObjectNode> deployments, Instant seen) {
-            ReleaseStatus status = FleetStatus.of(release, source, deployments);
-            JsonNode annotations = source.at("/metadata/annotations");
-            Instant changed = time(annotations.path(CHANGED));
-            if (changed == null || status.health() != Health.FAILED) {
-                return status;
-            }
-            Instant checkIn =
-                    checkIns.merge(release.id(), seen, (first, last) -> first.isAfter(changed) ? first : last);
-            Instant agentKnows = checkIn.isAfter(changed) ? checkIn : Instant.MAX;
-            List<String> ids = List.of(annotations.path(OLD_FAILURES).asText().split(" ", -1));
-            boolean isOld = FleetStatus.failures(source, deployments).stream()
-                    .filter(failure -> failure.words().equals(status.message()) && ids.contains(failure.id()))
-                    .map(failure -> failure.isFromAgent() ? agentKnows : changed)
-                    .anyMatch(Instant.now().minus(REACTION)::isBefore);
-            return isOld
-                    ? new ReleaseStatus(Health.PROGRESSING, "", "Fleet still shows the failure from before the change")
-                    : status;
-        }
     }
 
     /** Fleet keeps the last status of a cluster that is offline, so only the agent's check-in makes it count. */
@@ -284,15 +238,7 @@ final class FleetDeployer implements Deployer {
     }
 
     private static @Nullable Instant lastSeen(JsonNode cluster) {
-        return time(cluster.at("/status/agent/lastSeen"));
-    }
-
-    private static @Nullable Instant time(JsonNode text) {
-        try {
-            return Instant.parse(text.asText());
-        } catch (DateTimeParseException _) {
-            return null;
-        }
+        return FleetStatus.time(cluster.at("/status/agent/lastSeen"));
     }
 
     @Override

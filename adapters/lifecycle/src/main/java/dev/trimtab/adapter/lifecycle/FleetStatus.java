@@ -2,12 +2,15 @@ package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the status of one release from Fleet's objects. */
 final class FleetStatus {
@@ -167,5 +170,13 @@ final class FleetStatus {
 
     static String label(JsonNode object, String name) {
         return object.at("/metadata/labels").path(LABEL + name).asText();
+    }
+
+    static @Nullable Instant time(JsonNode text) {
+        try {
+            return Instant.parse(text.asText());
+        } catch (DateTimeParseException _) {
+            return null;
+        }
     }
 }
