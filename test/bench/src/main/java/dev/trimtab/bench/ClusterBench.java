@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +32,8 @@ final class ClusterBench {
     private static final Duration WARM_UP = Duration.ofSeconds(50);
     private static final double ETCD_MIN = 0.5;
     private static final double HEAP_MAX = 1.2;
-    private static final Duration FAIL_OVER_MAX = Duration.ofSeconds(3);
+    private static final int FAIL_OVER_SECONDS_MAX = 2;
+    private static final double FAIL_OVER_RATIO_MAX = 1.5;
 
     private final Path folder;
 
@@ -149,7 +151,7 @@ final class ClusterBench {
     }
 
     /** From the kill until a follower acknowledges a Set. */
-    private static Row failOver(LocalCluster cluster) {
+    private Row failOver(LocalCluster cluster) {
         long[] nanos = new long[KILLS];
         for (int kill = 0; kill < KILLS; kill++) {
             int leader = cluster.awaitReady();
@@ -162,25 +164,41 @@ final class ClusterBench {
             }
             cluster.start(leader);
         }
-        Sample times = Sample.ofOneByOne(nanos);
-        double seconds = times.p50().toMillis() / 1e3;
-        return new Row(
+        cluster.awaitReady();
+        return besideEtcd(
                 "cluster.fail-over",
                 KILLS + " kills of the leader",
+                Sample.ofOneByOne(nanos),
+                folder.resolve("etcd-kills"));
+    }
+
+    /** Compares the median of these failover times with etcd's. */
+    static Row besideEtcd(String name, String workload, Sample times, Path folder) {
+        double seconds = times.p50().toMillis() / 1e3;
+        Optional<Double> ratio = Etcd.failOvers(folder, KILLS)
+                .map(etcd -> seconds * 1e3 / etcd.p50().toMillis());
+        return new Row(
+                name,
+                workload,
                 seconds,
                 "s",
                 times,
-                "election timeout",
-                seconds / 0.75,
-                "at most " + FAIL_OVER_MAX.toSeconds() + " s",
-                times.p50().compareTo(FAIL_OVER_MAX) <= 0);
+                ratio.isPresent() ? "3 of etcd" : "no etcd",
+                ratio.orElse(Double.NaN),
+                "at most " + FAIL_OVER_SECONDS_MAX + " s and " + FAIL_OVER_RATIO_MAX,
+                seconds <= FAIL_OVER_SECONDS_MAX
+                        && ratio.filter(known -> known <= FAIL_OVER_RATIO_MAX).isPresent());
     }
 
     static void setWithRetries(Client client, String value) {
+        retry(() -> client.setLeaf(TARGET, 0, value));
+    }
+
+    static void retry(Runnable call) {
         long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (true) {
             try {
-                client.setLeaf(TARGET, 0, value);
+                call.run();
                 return;
             } catch (StatusRuntimeException e) {
                 if (System.nanoTime() - deadline > 0) {

@@ -26,11 +26,13 @@ final class Etcd implements AutoCloseable {
     private static final int START_SECONDS = 60;
 
     private final List<Process> processes;
-    private final ManagedChannel channel;
+    private final List<ManagedChannel> channels;
+    private final int leader;
 
-    private Etcd(List<Process> processes, ManagedChannel channel) {
+    private Etcd(List<Process> processes, List<Integer> ports) {
         this.processes = processes;
-        this.channel = channel;
+        channels = ports.stream().map(Client::channel).toList();
+        leader = awaitLeader(channels);
     }
 
     /** One member. */
@@ -64,7 +66,7 @@ final class Etcd implements AutoCloseable {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start());
             }
-            return Optional.of(new Etcd(processes, leader(ports)));
+            return Optional.of(new Etcd(processes, ports));
         } catch (IOException _) {
             return Optional.empty();
         } catch (RuntimeException e) {
@@ -73,20 +75,38 @@ final class Etcd implements AutoCloseable {
         }
     }
 
-    private static ManagedChannel leader(List<Integer> ports) {
-        for (int port : ports) {
-            ManagedChannel channel = Client.channel(port);
-            put(
-                    channel,
-                    "ready",
-                    "",
-                    CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(START_SECONDS, TimeUnit.SECONDS));
-            if (isLeader(ClientCalls.blockingUnaryCall(channel, STATUS, CallOptions.DEFAULT, new byte[0]))) {
-                return channel;
-            }
-            channel.shutdownNow();
-        }
-        throw new IllegalStateException("no member of etcd leads");
+    private static int awaitLeader(List<ManagedChannel> channels) {
+        CallOptions patient = CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(START_SECONDS, TimeUnit.SECONDS);
+        channels.forEach(channel -> put(channel, "ready", "", patient));
+        return IntStream.range(0, channels.size())
+                .filter(member ->
+                        isLeader(ClientCalls.blockingUnaryCall(channels.get(member), STATUS, patient, new byte[0])))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no member of etcd leads"));
+    }
+
+    /** The times from a kill of the leader until a follower takes a put, each with three new members; empty without etcd. */
+    static Optional<Sample> failOvers(Path folder, int kills) {
+        long[] nanos = IntStream.range(0, kills)
+                .boxed()
+                .flatMap(kill -> start(folder.resolve("kill-" + kill), 3).stream())
+                .mapToLong(etcd -> {
+                    try (etcd) {
+                        return etcd.killLeader();
+                    }
+                })
+                .toArray();
+        return nanos.length == 0 ? Optional.empty() : Optional.of(Sample.ofOneByOne(nanos));
+    }
+
+    /** A put that went to the dead leader is lost, so each attempt has a short timeout. */
+    private long killLeader() {
+        ManagedChannel follower = channels.get((leader + 1) % channels.size());
+        long killed = System.nanoTime();
+        processes.get(leader).destroyForcibly().onExit().join();
+        ClusterBench.retry(
+                () -> put(follower, "after", "", CallOptions.DEFAULT.withDeadlineAfter(50, TimeUnit.MILLISECONDS)));
+        return System.nanoTime() - killed;
     }
 
     /** A StatusResponse has the leader in field 4, and in field 1 a header with the member in field 2. */
@@ -110,7 +130,7 @@ final class Etcd implements AutoCloseable {
     }
 
     void put(String key, String value) {
-        put(channel, key, value, CallOptions.DEFAULT);
+        put(channels.get(leader), key, value, CallOptions.DEFAULT);
     }
 
     /** A PutRequest has the key in field 1 and the value in field 2. */
@@ -131,7 +151,7 @@ final class Etcd implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        channels.forEach(ManagedChannel::shutdownNow);
         processes.forEach(process -> process.destroyForcibly().onExit().join());
     }
 }

@@ -169,7 +169,7 @@ final class FleetBench {
 
     /** Both times are from the kill. The alarms are those since the cluster began. */
     private static List<Row> failOver(Fleet fleet, Path place) throws IOException {
-        double writes;
+        long writes;
         double inSync;
         long resent;
         long alarms = 0;
@@ -186,7 +186,7 @@ final class FleetBench {
                 long killed = System.nanoTime();
                 cluster.process(leader).kill();
                 ClusterBench.setWithRetries(client, "after");
-                writes = secondsSince(killed);
+                writes = System.nanoTime() - killed;
                 await(() -> fleet.counts().reads() >= before.reads() + fleet.size() && isInSync(fleet, rest));
                 inSync = secondsSince(killed);
                 resent = fleet.counts().writes() - before.writes();
@@ -199,7 +199,11 @@ final class FleetBench {
             }
         }
         return List.of(
-                row("fail-over.writes", fleet, writes, "s", "2 s", 2, 1),
+                ClusterBench.besideEtcd(
+                        prefix(fleet.size()) + "fail-over.writes",
+                        fleet.size() + " devices",
+                        Sample.ofOneByOne(new long[] {writes}),
+                        place.resolve("etcd")),
                 row(
                         "fail-over.in-sync",
                         fleet,

@@ -34,8 +34,8 @@ record StartBench(Path folder) {
                 null,
                 release.isEmpty() ? "no bench.release" : "that release",
                 share,
-                "at most " + START_SHARE_MAX,
-                release.isEmpty() || share <= START_SHARE_MAX));
+                release.isEmpty() ? null : "at most " + START_SHARE_MAX,
+                release.isEmpty() ? null : share <= START_SHARE_MAX));
         try (ServerProcess server = start(Processes.up(), "own")) {
             // The compiler is still at work in the first minute.
             double idle = IntStream.range(0, ROUNDS)
