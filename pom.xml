@@ -137,6 +137,7 @@
     <!-- That of JGit. -->
     <sshd.version>2.19.0</sshd.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
+    <triemap.version>1.3.2</triemap.version>
     <yang-models.version>14.0.20</yang-models.version>
     <yangtools.version>14.0.23</yangtools.version>
 

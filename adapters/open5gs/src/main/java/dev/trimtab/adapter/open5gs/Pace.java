@@ -14,7 +14,9 @@ final class Pace {
     /** The most cards of one step. A suspension makes three events. */
     static final int CARDS = 100;
 
+    /** A burst ends with the step that reaches this. So it has fewer than 500 events, half of what an HSS for 64 devices queues. */
     private static final int BURST_EVENTS = 200;
+
     private static final long BURST_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE_NANOS = Duration.ofMillis(1500).toNanos();
 
