@@ -1,5 +1,6 @@
 package dev.trimtab.connections;
 
+import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.function.Function;
  * @param files finds a file by its name
  */
 public record Credentials(String name, Function<String, Optional<CredentialFile>> files) {
+private static final Pattern PLAIN = Pattern.compile("[^./\\\\\\x00][^/\\\\\\x00]*");
+
 
     /** The path of one of the folders directly below {@code root}, for programs that read the files themselves. */
     public static Path folder(Path root, String name) {
@@ -50,7 +53,7 @@ public record Credentials(String name, Function<String, Optional<CredentialFile>
     }
 
     private static boolean isPlain(String name) {
-        return name.matches("[^./\\\\\\x00][^/\\\\\\x00]*");
+        return PLAIN.matcher(name).matches();
     }
 
     private static String describe(String name, String what) {
