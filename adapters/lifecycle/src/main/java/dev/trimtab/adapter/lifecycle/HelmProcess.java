@@ -114,7 +114,7 @@ final class HelmProcess implements AutoCloseable {
         try {
             onStart.accept(process.toHandle());
             var output = new FutureTask<>(() -> exchange(process, input));
-            Thread.startVirtualThread(output);
+            startOnPipe(output);
             String printed = output.get(timeout.toSeconds(), TimeUnit.SECONDS);
             if (process.waitFor() != 0) {
                 throw new BackendRefusedException("helm " + arguments.getFirst() + ": " + error(printed));
@@ -165,7 +165,7 @@ final class HelmProcess implements AutoCloseable {
     }
 
     private static String exchange(Process process, String input) throws IOException {
-        Thread.startVirtualThread(() -> {
+        startOnPipe(() -> {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             } catch (IOException _) {
@@ -201,5 +201,10 @@ final class HelmProcess implements AutoCloseable {
         } catch (IOException e) {
             log.atWarn().addKeyValue("folder", folder).setCause(e).log("folder of Helm not deleted");
         }
+    }
+
+    /** A virtual thread that waits on a pipe keeps its carrier. With a few of them, no other virtual thread may get one. */
+    private static void startOnPipe(Runnable work) {
+        Thread.ofPlatform().daemon().name("helm-pipe").start(work);
     }
 }
