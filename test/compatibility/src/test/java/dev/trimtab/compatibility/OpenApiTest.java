@@ -73,8 +73,8 @@ class OpenApiTest {
     private static Set<String> removed(JsonNode before, JsonNode after) {
         Set<String> removed = facts(before);
         removed.removeAll(facts(after));
-        // A leaf may become optional: every request that was valid still is.
-        removed.removeIf(fact -> fact.endsWith(" x-yang-mandatory"));
+        // A leaf may become optional or empty: every request that was valid still is.
+        removed.removeIf(fact -> fact.endsWith(" x-yang-mandatory") || fact.endsWith(" minLength"));
         return removed;
     }
 

@@ -20,7 +20,6 @@ final class SelectorParser {
     private static final Pattern TOKEN =
             Pattern.compile("\\s*+(\"(?:[^\"\\\\]++|\\\\.)*+\"|[=!]=|[^\\s,()=!<>\"]++|.|$)", Pattern.DOTALL);
 
-    private static final Pattern LABEL = Pattern.compile("[a-z0-9.-]{1,63}");
     private static final Pattern VALUE = Pattern.compile("[\\w.-]+");
 
     private final String text;
@@ -63,10 +62,10 @@ final class SelectorParser {
         String label = label();
         boolean isNegated = token.equals("!=") || token.equals("notin");
         if (accept("=") || accept("==") || accept("!=")) {
-            return new Requirement(label, Set.of(value()), isNegated);
+            return new Requirement(label, Set.of(value(isNegated)), isNegated);
         }
         if (accept("in") || accept("notin")) {
-            return new Requirement(label, values(), isNegated);
+            return new Requirement(label, values(isNegated), isNegated);
         }
         if (!token.isEmpty() && !token.equals(",")) {
             throw expected("=, ==, !=, in, notin, a comma or the end");
@@ -75,19 +74,20 @@ final class SelectorParser {
     }
 
     private String label() {
-        if (!LABEL.matcher(token).matches() && !TargetLabels.BUILT_IN.contains(token)) {
-            throw expected("a label: 1 to 63 of [a-z0-9.-], or one of " + String.join(", ", TargetLabels.BUILT_IN));
+        if (!TargetLabels.isName(token)) {
+            throw expected("a label such as region or example.org/rack, or one of "
+                    + String.join(", ", TargetLabels.BUILT_IN));
         }
         return next();
     }
 
-    private Set<String> values() {
+    private Set<String> values(boolean isNegated) {
         if (!accept("(")) {
             throw expected("'('");
         }
         Set<String> values = new HashSet<>();
         do {
-            values.add(value());
+            values.add(value(isNegated));
         } while (accept(","));
         if (!accept(")")) {
             throw expected("a comma or ')'");
@@ -95,9 +95,9 @@ final class SelectorParser {
         return values;
     }
 
-    /** No label has an empty value. Such a selector comes from an unset variable, and with != it would match everything. */
-    private String value() {
-        if (token.length() > 2 && token.startsWith("\"")) {
+    /** An empty value often comes from an unset variable. So it needs quotes, and cannot be negated, which would match everything. */
+    private String value(boolean isNegated) {
+        if (token.length() > (isNegated ? 2 : 1) && token.startsWith("\"")) {
             String quoted = next();
             return quoted.substring(1, quoted.length() - 1).replaceAll("(?s)\\\\(.)", "$1");
         }

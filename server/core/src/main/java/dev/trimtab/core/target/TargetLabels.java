@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
@@ -21,8 +22,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** The labels of targets in one configuration of {@code system}. It reads the tree itself, so it costs nothing to make one. */
 public final class TargetLabels {
-    /** The labels that every target has. No configured label has a slash. */
+    /** The labels that every target has. No configured label has their prefix. */
     static final List<String> BUILT_IN = List.of("trimtab/name", "trimtab/model", "trimtab/version");
+
+    /** As in the model: the syntax of Kubernetes, and the names of earlier releases. */
+    private static final Pattern NAME = Pattern.compile(
+            "[a-z0-9.-]{1,63}|([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?");
 
     private static final Path TARGETS = Path.parse("/system/targets/target");
 
@@ -48,6 +53,13 @@ public final class TargetLabels {
         value = new NodeIdentifier(QName.create(list, "value"));
         BUILT_IN.forEach(one ->
                 builtIn.put(one, new NodeIdentifier(QName.create(list, one.substring(one.indexOf('/') + 1)))));
+    }
+
+    /** Whether a configured or built-in label can have this name. */
+    public static boolean isName(String text) {
+        return text.startsWith("trimtab/")
+                ? BUILT_IN.contains(text)
+                : NAME.matcher(text).matches();
     }
 
     /** The targets that match, in no order. */

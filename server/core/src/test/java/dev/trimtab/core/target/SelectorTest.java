@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SelectorTest {
-    private static final Map<String, String> LABELS =
-            Map.of("trimtab/name", "leaf-1", "region", "north", "site", "New \"York\"", "in", "in");
+    private static final Map<String, String> LABELS = Map.of(
+            "trimtab/name", "leaf-1", "region", "north", "site", "New \"York\"", "in", "in", "example.org/Rack_ID", "");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -31,6 +31,9 @@ class SelectorTest {
             region=north,!role,site            | true
             region=north,role                  | false
             trimtab/name in (leaf-1)           | true
+            example.org/Rack_ID=""             | true
+            role=""                            | false
+            Region=north                       | false
             in in (in)                         | true
             site="New \\"York\\""              | true
             """)
@@ -42,11 +45,11 @@ class SelectorTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ` `                 | is empty; '*' selects all
             region!=            | ends too early; expected is a value
-            region=""           | at character 8; expected is a value
+            region!=""          | at character 9; expected is a value
             region="north       | at character 8; expected is a value
             trimtab/name!=a*    | 'a*' at character 15; expected is a value, without wildcards
             region=north,       | ends too early; expected is a label
-            Region=north        | 'Region' at character 1; expected is a label
+            a/b/c=north         | 'a/b/c' at character 1; expected is a label
             trimtab/kind        | trimtab/name, trimtab/model, trimtab/version
             region north        | 'north' at character 8; expected is =, ==, !=, in, notin
             rack>3              | '>' at character 5

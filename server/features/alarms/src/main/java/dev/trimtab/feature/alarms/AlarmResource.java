@@ -107,7 +107,7 @@ record AlarmResource(
         if (label == null && query.text("group") == null) {
             return Map.of();
         }
-        if (label == null || !label.matches(Grouping.LABEL)) {
+        if (label == null || !TargetLabels.isName(label)) {
             throw Json.malformed("group-by must be the name of a label, such as region or trimtab/model");
         }
         var labels = new TargetLabels(kernel.targets().require(TargetId.SYSTEM).snapshot());

@@ -15,9 +15,6 @@ import java.util.stream.Collectors;
 public record Grouping(String label, Map<TargetId, String> values) {
     public static final Grouping NONE = new Grouping("", Map.of());
 
-    /** The pattern of a label's name. */
-    public static final String LABEL = "[a-z0-9.-]{1,63}|trimtab/(name|model|version)";
-
     /** An alarm type, and a value of the label; that is empty for targets without it. */
     public record Key(String type, String value) {
         public String id() {
