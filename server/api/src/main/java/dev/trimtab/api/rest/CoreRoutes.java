@@ -173,7 +173,9 @@ final class CoreRoutes {
         ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
         routes.answerJson(TargetsApi.LIST_TARGETS, targets::list);
         routes.delegate(TargetsApi.ADD_TARGET, entries::post);
-        routes.handle(FleetApi.ADD_TARGETS, new TargetImportResource(services.kernel(), changes)::post);
+        var deviceLists = new TargetImportResource(services.kernel(), changes);
+        routes.handle(FleetApi.ADD_TARGETS, deviceLists::post);
+        routes.answer(FleetApi.PREVIEW_TARGETS, deviceLists::preview);
         routes.answerJson(TargetsApi.GET_TARGET, targets::get);
         routes.delegate(TargetsApi.UPDATE_TARGET, entries::patch);
         routes.delegate(TargetsApi.DELETE_TARGET, entries::delete);

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** What is wrong with the rows of a file. Not thread-safe. */
 public final class Faults {
+    /** The line of a row that comes from no file. */
+    public static final int NO_LINE = -1;
 
     private final int listedMax;
 
@@ -57,17 +59,21 @@ public final class Faults {
         return count == 0;
     }
 
+    /** In the order of the lines. */
+    public Stream<String> messages() {
+        return Stream.concat(
+                listed.stream()
+                        .sorted(Comparator.comparingInt(Fault::line))
+                        .map(fault -> (fault.line() == NO_LINE ? "" : "line " + fault.line() + ofSheet + ": ")
+                                + fault.cause()),
+                count > listedMax ? Stream.of((count - listedMax) + " more faults are not listed") : Stream.empty());
+    }
+
     /** Refuses the file, with a violation at {@code list} for each fault, in the order of the lines. */
     public FailureException refusal(TargetId target, Path list) {
-        Stream<String> more =
-                count > listedMax ? Stream.of((count - listedMax) + " more faults are not listed") : Stream.empty();
         return new Failure.Invalid(
                         target,
-                        Stream.concat(
-                                        listed.stream()
-                                                .sorted(Comparator.comparingInt(Fault::line))
-                                                .map(fault -> "line " + fault.line() + ofSheet + ": " + fault.cause()),
-                                        more)
+                        messages()
                                 .map(message -> new Violation(list, "file", null, message, null))
                                 .toList())
                 .asException();

@@ -75,7 +75,7 @@ final class TargetImportTest {
 
     @Test
     void oneRunNamesAllFaultsAndStoresNothing() {
-        Answer answer = add(PROBES, """
+        Answer answer = add(PROBES + "&columns=model=model", """
             name;address;port;protocol;model
             good;192.0.2.1;;;
             Bad Name;192.0.2.2;70000;;
@@ -148,6 +148,68 @@ final class TargetImportTest {
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains(cause);
+    }
+
+    @Test
+    void chosenSettingsWinOverColumnsAndFallbacksDoNot() {
+        Answer answer = add(
+                "defaults=model=probe,port=6030&fallbacks=drift=report",
+                "Hostname,IP Address,Model,Version,Port,Drift\na,127.0.0.1,C9300-48P,17.9.4a,57400,correct\nb,::1,,,,");
+
+        assertThat(answer.text()).contains("'Model' is not read", "'Version' is not read", "'Port' is not read");
+        assertThat(target("a").at("/connection/port").asInt()).isEqualTo(6030);
+        assertThat(target("a").at("/connection/drift").asText()).isEqualTo("correct");
+        assertThat(target("b").at("/connection/drift").asText()).isEqualTo("report");
+    }
+
+    @Test
+    void deviceKeepsItsTargetInLaterFiles() {
+        String query = PROBES + "&map-names";
+        add(query, "name,site\nsw1,Bonn\nkoln,Bonn");
+
+        assertThat(add(query, "name,site\nsw1,Bonn\nsw1,Ulm\nKöln,Bonn")
+                        .json()
+                        .path("added")
+                        .asInt())
+                .isEqualTo(1);
+        assertThat(add(query, "name,site\nsw1,Ulm").text()).contains("is named ulm-sw1", "\"unchanged\":1");
+    }
+
+    @Test
+    void labelsHaveTheSyntaxOfKubernetes() {
+        add(PROBES + ",label:example.org/edge=", "name,label:example.org/Rack_ID\na,R1");
+
+        assertThat(rest.get("/api/v1/targets?selector=" + Urls.encode("example.org/Rack_ID=R1,example.org/edge"))
+                        .json()
+                        .findValuesAsText("name"))
+                .containsExactly("a");
+        assertThat(add(PROBES, "name,label:trimtab/name\nb,a").text()).contains("reserved");
+    }
+
+    @Test
+    void oneTargetNeedsNoFile() {
+        assertThat(faults(add(PROBES + "&name=a&address=127.0.0.300", "")))
+                .singleElement()
+                .asString()
+                .startsWith("address: '127.0.0.300'");
+        assertThat(add(PROBES + "&name=a", "name\nb").status()).isEqualTo(400);
+        assertThat(add(PROBES + "&name=a&address=127.0.0.1:6030", "").status()).isEqualTo(201);
+        assertThat(target("a").at("/connection/port").asInt()).isEqualTo(6030);
+    }
+
+    @Test
+    void previewOffersUnknownColumnsAndNeedsNoModel() {
+        String preview = "/api/v1/target-imports/preview?defaults=protocol=netconf";
+        String file = "Box;Reach, inband\na;127.0.0.1";
+
+        JsonNode unmapped = rest.post(preview, file).json();
+        JsonNode mapped =
+                rest.post(preview + "&columns=Box=name,column+2=address", file).json();
+
+        assertThat(unmapped.findValuesAsText("key")).containsExactly("Box", "column 2");
+        assertThat(unmapped.at("/faults/0").asText()).contains("no column has the names");
+        assertThat(mapped.at("/targets/0/connection/port").asInt()).isEqualTo(830);
+        assertThat(rest.get("/api/v1/targets/a").status()).isEqualTo(404);
     }
 
     @Test

@@ -312,6 +312,7 @@ final class RefusalsTest {
         "GET,    /api/v1/overview?target=acme,                     200, 404",
         "GET,    /api/v1/rows?selector=*&path=/site,               200, 404",
         "POST,   /api/v1/target-imports,                           403, 403",
+        "POST,   /api/v1/target-imports/preview,                   403, 403",
         "GET,    /api/v1/alarms/absent,                            404, 404",
         "GET,    /api/v1/loops,                                    200, 200",
         "POST,   /api/v1/pending-commits/absent/confirm,           409, 409",

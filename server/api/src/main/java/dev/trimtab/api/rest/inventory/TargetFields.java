@@ -11,12 +11,10 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import java.text.Normalizer;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,46 +26,13 @@ record TargetFields(SchemaNode target) {
     static final String NAME = "name";
     static final String ADDRESS = "address";
     static final String LABEL = "label:";
+    static final String SITE = LABEL + "site";
+    static final String PORT = "port";
+    static final String OBSERVE_ONLY = "observe-only";
     /** A list of tags with commas between them, which become labels. */
     static final String TAGS = "tags";
 
     static final String IGNORE = "ignore";
-
-    /** Other headings, the best first: a file may have several addresses.  */
-    private static final Map<String, List<String>> HEADINGS = Map.of(
-            NAME,
-            List.of("device", "device-name", "hostname", "host-name"),
-            ADDRESS,
-            List.of(
-                    "ip-address",
-                    "primary-ip",
-                    "ipv4-address",
-                    "primary-ip4",
-                    "ipv6-address",
-                    "primary-ip6",
-                    "ip",
-                    "host"),
-            LABEL + "role",
-            List.of("device-role"),
-            LABEL + "type",
-            List.of("device-type"));
-
-    private static final Set<String> LABELS = Set.of(
-            "status",
-            "tenant",
-            "tenant-group",
-            "region",
-            "site-group",
-            "site",
-            "location",
-            "rack",
-            "role",
-            "manufacturer",
-            "type",
-            "platform");
-
-    /** @param rank of the headings for one field, the lowest is read */
-    record Meaning(String field, int rank) {}
 
     /** Small letters, digits and dots, with hyphens for what is between them. */
     static String slug(String text) {
@@ -76,23 +41,6 @@ record TargetFields(SchemaNode target) {
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9.-]+", "-")
                 .replaceAll("^[.-]+|-+$", "");
-    }
-
-    Optional<Meaning> meaning(String heading) {
-        String slug = slug(heading);
-        if (heading.toLowerCase(Locale.ROOT).startsWith(LABEL)) {
-            return Optional.of(new Meaning(LABEL + slug(heading.substring(LABEL.length())), 0));
-        }
-        if (slug.equals(TAGS) || leaf(slug).isPresent()) {
-            return Optional.of(new Meaning(slug, 0));
-        }
-        if (LABELS.contains(slug)) {
-            return Optional.of(new Meaning(LABEL + slug, 0));
-        }
-        return HEADINGS.entrySet().stream()
-                .filter(known -> known.getValue().contains(slug))
-                .map(known -> new Meaning(known.getKey(), 1 + known.getValue().indexOf(slug)))
-                .findFirst();
     }
 
     /** Empty for what is no setting. */

@@ -1,8 +1,10 @@
 package dev.trimtab.api.rest.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.table.Faults;
@@ -18,15 +20,17 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** What the devices of a file change in {@code system}. What cannot be stored becomes a fault of the table. */
 final class TargetImportPlan {
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
-    private static final String OBSERVE_ONLY = "observe-only";
+    private static final int NETCONF_PORT = 830;
     private static final int PORT_DEFAULT = 9339;
     private static final List<String> MODEL = List.of("model", "version");
 
@@ -38,14 +42,14 @@ final class TargetImportPlan {
     /** A target for each address and port. */
     private final Map<String, String> endpoints = new HashMap<>();
 
-    private int added;
+    private final List<DeviceTable.Device> added = new ArrayList<>();
     private int updated;
 
-    TargetImportPlan(DeviceTable table, TargetFields fields, Map<String, JsonNode> defaults, boolean updates) {
+    TargetImportPlan(DeviceTable table) {
         this.table = table;
-        this.fields = fields;
-        this.defaults = defaults;
-        this.updates = updates;
+        fields = table.sheet.headings.fields();
+        defaults = table.options.defaults();
+        updates = table.options.updates();
     }
 
     void compareWith(VisibleTarget system) {
@@ -56,14 +60,15 @@ final class TargetImportPlan {
                     match.instance().path().parent().elements().getLast().keys().getOrDefault(TargetFields.NAME, ""));
         }
         for (DeviceTable.Device device : table.devices) {
-            if (defaults.getOrDefault(OBSERVE_ONLY, MissingNode.getInstance()).asBoolean()
+            JsonNode observes = defaults.get(TargetFields.OBSERVE_ONLY);
+            if (observes != null
                     && !device.values()
-                            .getOrDefault(OBSERVE_ONLY, MissingNode.getInstance())
-                            .asBoolean(true)) {
+                            .getOrDefault(TargetFields.OBSERVE_ONLY, observes)
+                            .equals(observes)) {
                 table.fault(
                         device.line(),
-                        OBSERVE_ONLY,
-                        "it is false, but observe-only is asked for the whole file; leave out one of the two");
+                        TargetFields.OBSERVE_ONLY,
+                        "it contradicts observe-only=" + observes + " for the whole file; leave out one of the two");
             }
             system.find(TargetOperations.path(new TargetId(device.name())), Content.CONFIG, false).stream()
                     .findFirst()
@@ -80,29 +85,61 @@ final class TargetImportPlan {
         return new Operation.Update(TargetId.SYSTEM, TargetOperations.list().parent(), new Value.Json(json, true));
     }
 
-    private void add(DeviceTable.Device device) {
-        for (String field : MODEL) {
-            if (!table.headings.containsKey(field) && !defaults.containsKey(field)) {
-                throw Faults.unreadable("line " + device.line() + ": " + device.name()
-                        + " is a new target; correct the name, or give its " + field + " as a default or in a column");
+    void requireModels() {
+        for (DeviceTable.Device device : added) {
+            for (String field : MODEL) {
+                if (!table.columns.has(field) && !device.values().containsKey(field)) {
+                    throw Faults.unreadable(
+                            DeviceTable.at(device.line()) + device.name()
+                                    + " is a new target; correct the name, or give the name and version of one of the server's models");
+                }
             }
         }
-        Map<String, JsonNode> values = new LinkedHashMap<>(defaults);
+    }
+
+    /** The name and the connection of each. */
+    List<ObjectNode> newTargets() {
+        return added.stream()
+                .map(device -> Json.object()
+                        .put(TargetFields.NAME, device.name())
+                        .<ObjectNode>set(
+                                "connection", fields.entry(device.values()).withObjectProperty("connection")))
+                .toList();
+    }
+
+    private void completeConnection(Map<String, JsonNode> values) {
+        Maps.filterKeys(table.options.fallbacks(), fields::isOfConnection).forEach(values::putIfAbsent);
+        if (TextNode.valueOf("netconf").equals(values.get("protocol"))) {
+            values.putIfAbsent(TargetFields.PORT, IntNode.valueOf(NETCONF_PORT));
+        }
+    }
+
+    private void add(DeviceTable.Device device) {
+        Map<String, JsonNode> values =
+                new LinkedHashMap<>(Maps.filterKeys(table.options.fallbacks(), field -> !fields.isOfConnection(field)));
+        values.putAll(defaults);
         values.putAll(device.values());
-        if (!values.containsKey(TargetFields.ADDRESS) && !values.containsKey("adapter")) {
-            table.note("No column is an address, so the new targets have no connection.");
+        List<String> versions = table.inventory.versions(
+                values.getOrDefault("model", MissingNode.getInstance()).asText());
+        if (versions.size() == 1) {
+            values.putIfAbsent("version", TextNode.valueOf(versions.getFirst()));
+        }
+        if (values.containsKey(TargetFields.ADDRESS) || values.containsKey("adapter")) {
+            completeConnection(values);
+        } else {
+            table.note("No address is given, so new targets have no connection.");
         }
         JsonNode address = values.get(TargetFields.ADDRESS);
         if (address != null) {
             String endpoint = endpoint(address, values.getOrDefault("port", MissingNode.getInstance()));
             String other = endpoints.putIfAbsent(endpoint, device.name());
             if (other != null) {
-                table.note("line " + device.line() + ": " + device.name() + " is new, but " + other + " has " + endpoint
+                table.note(DeviceTable.at(device.line()) + device.name() + " is new, but " + other + " has " + endpoint
                         + " too; is it the same device?");
             }
         }
         write(device, values);
-        added++;
+        added.add(new DeviceTable.Device(device.line(), device.name(), values));
     }
 
     private static String endpoint(JsonNode address, JsonNode port) {
@@ -116,11 +153,16 @@ final class TargetImportPlan {
             if (present.isMissingNode() || !present.asText().equals(value.asText())) {
                 String has = device.name() + " has " + (present.isMissingNode() ? "none" : present) + ", and the file "
                         + value;
-                if (MODEL.contains(field)) {
+                if (device.line() == Faults.NO_LINE && !updates) {
+                    table.fault(
+                            device.line(),
+                            TargetFields.NAME,
+                            "the target " + device.name() + " exists already, with another " + field);
+                } else if (MODEL.contains(field)) {
                     table.fault(device.line(), field, has + "; a file migrates no target");
                 } else if (updates) {
                     values.put(field, value);
-                    table.note("line " + device.line() + ": " + field + " is updated: " + has);
+                    table.note(DeviceTable.at(device.line()) + field + " is updated: " + has);
                 } else {
                     table.fault(device.line(), field, has + "; update takes the file's value");
                 }
@@ -135,6 +177,9 @@ final class TargetImportPlan {
                 table.note("The default of " + field + " is only for new targets; existing ones keep what they have.");
             }
         });
+        if (connects) {
+            completeConnection(values);
+        }
         if (!values.isEmpty()) {
             write(device, values);
             updated++;
@@ -166,16 +211,24 @@ final class TargetImportPlan {
         return entries.size() < before;
     }
 
-    TargetImportDto summary(ApiChangeDto change) {
-        ObjectNode json = change.toJson()
-                .put("added", added)
+    /** Adds the counts and the notes to an answer. */
+    ObjectNode addCounts(ObjectNode json) {
+        table.sheet.notes.forEach(json.putArray("notes")::add);
+        return json.put("added", added.size())
                 .put("updated", updated)
-                .put("unchanged", table.devices.size() - added - updated)
+                .put("unchanged", table.devices.size() - added.size() - updated)
                 .put("skipped", table.skipped);
+    }
+
+    TargetImportDto summary(ApiChangeDto change) {
+        ObjectNode json = addCounts(change.toJson());
         ObjectNode columns = json.putObject("columns");
-        table.headings.forEach((field, heading) -> columns.put(heading, field));
-        table.ignored.forEach(json.putArray("ignored")::add);
-        table.notes.forEach(json.putArray("notes")::add);
+        Map<Integer, String> read = table.columns.fields();
+        read.forEach((column, field) -> columns.put(table.sheet.title(column), field));
+        IntStream.range(0, table.sheet.header.size())
+                .filter(column -> !read.containsKey(column))
+                .mapToObj(table.sheet::title)
+                .forEach(json.putArray("ignored")::add);
         return TargetImportDto.of(json);
     }
 }

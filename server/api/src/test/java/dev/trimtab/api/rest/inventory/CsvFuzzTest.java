@@ -8,6 +8,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.testing.Fuzzer;
 import dev.trimtab.testing.Scale;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,13 @@ public class CsvFuzzTest {
 
     public static void fuzzerTestOneInput(byte[] input) {
         try {
-            new DeviceTable(FIELDS, new DeviceTable.Options("", Map.of(), true, true)).read(input);
+            var sheet = new DeviceSheet(new Headings(FIELDS, Map.of()));
+            sheet.readWithAnyHeader(input, "");
+            new DeviceTable(
+                            sheet,
+                            new Inventory(List.of(), _ -> List.of()),
+                            new ImportOptions(Map.of(), Map.of(), true, true, false))
+                    .requireDevices();
         } catch (FailureException e) {
             assertThat(e.failure()).isInstanceOf(Failure.Malformed.class);
         }
