@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach, before, describe, it } from 'node:test';
+import { look } from './accessibility.mjs';
 import { Backend } from './backend.mjs';
 import { discard, home, Portal } from './server.mjs';
 
@@ -27,6 +28,33 @@ async function commit(page) {
   await page.getByRole('button', { name: 'Commit' }).click();
   await page.waitForURL(/history\/\d+$/);
 }
+
+it('adds the routers of a file with picked columns, and finds their model', async () => {
+  await device.configure('koeln-1', '/system', { hostname: 'cologne' });
+  const page = await portal.signedIn('add-routers');
+  await page.getByLabel('A device list').check();
+  const buffer = Buffer.from(`Box;Management IP;Model;Hall\nKöln 1;127.0.0.1:${device.at};C9300;east\nempty;127.0.0.1:${device.at};C9300;west`);
+  await page.getByLabel('CSV or XLSX').setInputFiles({ name: 'routers.csv', mimeType: 'text/csv', buffer });
+  await page.getByText('no column has the names').waitFor();
+  await page.getByLabel('Column Box').selectOption('Name');
+  await page.getByLabel('Column Hall').selectOption('Label hall');
+  await page.getByLabel('gNMI without TLS').check();
+  await page.getByRole('radio', { name: /^Manage everything/ }).check();
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+  await page.getByText('The model device 1.0.0 fits best').waitFor();
+  await look(portal, page, 'routers from a file');
+  await page.getByRole('button', { name: 'Add 2 routers' }).click();
+  await page.getByText('1 of 2 imported').waitFor();
+  await page.getByText('Not imported', { exact: true }).waitFor();
+  await look(portal, page, 'imported routers');
+  await device.configure('empty', '/system', { hostname: 'late' });
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByText('2 of 2 imported').waitFor();
+
+  assert.equal((await portal.request('GET', '/api/v1/targets/koeln-1/data?path=/system')).hostname, 'cologne');
+  assert.equal((await portal.request('GET', '/api/v1/targets?selector=hall=east')).targets[0].name, 'koeln-1');
+  for (const name of ['koeln-1', 'empty']) await portal.request('DELETE', `/api/v1/targets/${name}`);
+});
 
 describe('a device that runs already', () => {
   it('is added by its address, and begins with what it has', async () => {

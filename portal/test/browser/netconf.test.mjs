@@ -43,20 +43,20 @@ async function startDevice(test) {
 
 it('imports a NETCONF device with its own models, also after a wrong password', { skip }, async test => {
   const port = await startDevice(test);
-  const page = await portal.signedIn('new-target');
+  const page = await portal.signedIn('add-routers');
   await page.getByLabel('Name', { exact: true }).fill('mast');
-  await page.getByLabel('Driven by').selectOption('A NETCONF device');
   await page.getByLabel('User', { exact: true }).fill('netconf');
   await page.getByLabel('Password').fill('wrong');
-  await page.getByLabel('Address').fill('127.0.0.1');
-  await page.getByLabel('Port', { exact: true }).fill(port);
+  await page.getByLabel('Address', { exact: true }).fill(`127.0.0.1:${port}`);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await page.getByText('SHA256:').waitFor();
   assert.deepEqual(await findings(page, width => portal.picture(page, `netconf device ${width}`)), []);
-  await page.getByRole('button', { name: 'Accept the key and import' }).click();
+  await page.getByRole('button', { name: 'Accept the key and add' }).click();
   await page.getByText('refuses the login').waitFor();
   await page.getByLabel('Password').fill('secret');
-  await page.getByRole('button', { name: 'Accept the key and import' }).click();
+  await page.getByRole('button', { name: 'Accept the key and add' }).click();
+  await page.getByText('1 of 1 imported').waitFor();
+  assert.equal((await portal.request('GET', '/api/v1/targets/mast')).connection['observe-only'], true);
   await page.getByRole('link', { name: 'Open mast' }).click();
   await page.getByText('roof').first().waitFor();
 

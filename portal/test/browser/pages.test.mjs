@@ -11,7 +11,7 @@ const PAGES = {
   '': undefined,
   targets: undefined,
   'new-target': undefined,
-  'targets-from-file': undefined,
+  'add-routers': undefined,
   'ask?path=/site': 'table',
   compliance: undefined,
   'new-target/lifecycle': undefined,

@@ -1,15 +1,33 @@
 import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
 import { formatPath } from '../model/path';
-import { Http } from './http';
+import { Operation } from './change-sets';
+import { Http, Query } from './http';
 import { NewModel } from './models';
+import { Problem } from './problem';
 import { SYSTEM } from './targets';
 import { AnswerOf, url } from './url';
 
 export type HostKey = AnswerOf<'/api/v1/netconf/host-key', 'post'>;
+export type DeviceList = components['schemas']['DeviceList'];
+export type NewDevice = DeviceList['targets'][number];
+type TargetImport = components['schemas']['TargetImport'];
 
+/** A file of devices, or one device in the query. */
+export interface DeviceSource {
+  file?: File;
+  query: Query;
+}
+
+const BYTES_MAX = 32 * 1024 * 1024;
 const POLLS = 240;
 
-/** The steps from the address of a NETCONF device to its imported target. Changes are committed at once: each step needs the one before. */
+export function entryOperation(operation: 'create' | 'replace', list: 'credential' | 'target', name: string, value: unknown): Operation {
+  const path = formatPath([...['system', `${list}s`].map(step => ({ name: step, keys: {} })), { name: list, keys: { name } }]);
+  return { operation, target: SYSTEM, path, value };
+}
+
+/** The steps from the address of a device to its imported target. Changes are committed at once: each step needs the one before. */
 @Injectable({ providedIn: 'root' })
 export class Devices {
   private readonly http = inject(Http);
@@ -18,14 +36,27 @@ export class Devices {
     return this.http.post(url('/api/v1/netconf/host-key'), { address, port });
   }
 
-  async model(address: string, port: number, credentials: string, implement: string[]): Promise<{ model: NewModel; warnings: string[] }> {
-    const body = { address, port, credentials, implement };
+  async model(
+    { address, port, credentials, profile }: NewDevice['connection'],
+    implement: string[],
+  ): Promise<{ model: NewModel; warnings: string[] }> {
+    const body = { address, port, credentials, profile, implement };
     return (await this.http.send<{ model: NewModel; warnings: string[] }>('POST', url('/api/v1/netconf/model'), { body })).body;
   }
 
-  async write(operation: 'create' | 'replace', list: 'credential' | 'target', name: string, value: unknown): Promise<void> {
-    const path = formatPath([...['system', `${list}s`].map(step => ({ name: step, keys: {} })), { name: list, keys: { name } }]);
-    await this.http.send('POST', url('/api/v1/transactions'), { body: { operations: [{ operation, target: SYSTEM, path, value }] } });
+  async commit(operation: Operation): Promise<void> {
+    await this.http.send('POST', url('/api/v1/transactions'), { body: { operations: [operation] } });
+  }
+
+  async preview({ file, query }: DeviceSource, signal: AbortSignal): Promise<DeviceList> {
+    if (file && file.size > BYTES_MAX) throw Problem.local('The file is larger than 32 MiB. Add its devices in parts.');
+    return (await this.http.send<DeviceList>('POST', url('/api/v1/target-imports/preview'), { query, body: file, signal })).body;
+  }
+
+  /** One transaction of its own: a fleet is too large for a change set. */
+  async add({ file, query }: DeviceSource, isDryRun = false): Promise<TargetImport> {
+    const options = isDryRun ? { query: { ...query, 'dry-run': true } } : { query, headers: { Prefer: 'request-approval' } };
+    return (await this.http.send<TargetImport>('POST', url('/api/v1/target-imports'), { ...options, body: file })).body;
   }
 
   /** Gives what stays on the device because it does not fit the model, and the rules that it breaks. The connection of a new target takes a moment. */
@@ -36,9 +67,13 @@ export class Devices {
       await new Promise(resolve => setTimeout(resolve, 250));
     }
     const place = url('/api/v1/targets/{target}/import', { target });
-    const { foreign, violations = [] } = await this.http.get(place);
+    const { configuration, foreign, violations = [], warnings = [] } = await this.http.get(place);
+    if (!Object.keys(configuration ?? {}).length) {
+      throw Problem.local("It shows no configuration that fits the model. Check the model, the vendor profile and the login's rights.");
+    }
     await this.http.send('POST', place);
     return [
+      ...warnings,
       ...foreign.map(one => `Not imported: ${one.path}: ${one.message}`),
       ...violations.map(one => `Breaks a rule: ${one.path}: ${one.message}`),
     ];

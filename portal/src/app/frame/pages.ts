@@ -98,7 +98,7 @@ export class Pages {
           { name: 'Backup and settings', link: '/server', words: 'version' },
           { name: 'Restore report', link: '/restore-report', words: 'recovery', isUnlisted: true },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
-          { name: 'Add targets from a file', link: '/targets-from-file', words: 'csv xlsx inventory', isUnlisted: true },
+          { name: 'Add routers', link: '/add-routers', words: 'switch netconf file csv xlsx inventory', isUnlisted: true },
           { name: 'New model', link: '/new-model', words: 'add yang', isUnlisted: true },
         ]),
     ].filter(group => group !== false),

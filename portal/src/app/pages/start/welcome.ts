@@ -15,6 +15,7 @@ import { ProblemNote } from '../../ui/problem-note';
       <tt-problem [error]="error" canRetry (retry)="all.reload()" />
     } @else if (all.value(); as found) {
       <tt-setup-choices [setups]="found.slice(1)">
+        <a class="button" routerLink="/add-routers">Add routers</a>
         <a class="button" routerLink="/new-target">Add another kind of target</a>
       </tt-setup-choices>
       @if (found.length) {

@@ -17,7 +17,6 @@ import { ProblemNote } from '../../ui/problem-note';
 import { Schemas } from '../../api/schemas';
 import { SetupChoices } from '../../guide/setup-choices';
 import { Setups } from '../../guide/setups';
-import { NetconfDevice } from './netconf-device';
 
 interface Answers {
   name: string;
@@ -39,7 +38,7 @@ interface Answers {
 /** A new target: its name, its model, and how to reach its backend. Everything else is set on its own pages. */
 @Component({
   selector: 'tt-new-target',
-  imports: [AddElsewhere, ConnectionTest, FormField, FormRoot, NetconfDevice, ProblemNote, RouterLink, SetupChoices],
+  imports: [AddElsewhere, ConnectionTest, FormField, FormRoot, ProblemNote, RouterLink, SetupChoices],
   templateUrl: './new-target.html',
   styleUrl: './new-target.scss',
 })
@@ -68,16 +67,13 @@ export class NewTarget {
   /** The target that this one is a copy of. */
   readonly from = input('');
   private readonly value = signal<Answers>({ name: '', model: '', description: '', adapter: '', hosts: '', address: '', port: '9339', tls: true, credentials: '', exclusive: false, observed: false });
-  /** Stands in the place of an adapter, and is no name that one can have. */
-  protected readonly netconf = '(netconf)';
-  protected readonly isNetconf = computed(() => this.value().adapter === this.netconf);
   protected readonly about = computed(() => JSON.stringify(this.value()));
   protected readonly target = form(
     this.value,
     path => {
       required(path.name, { message: 'Give it a name.' });
       pattern(path.name, TARGET_NAME.pattern, { message: TARGET_NAME.rule });
-      required(path.model, { message: 'Choose what kind of thing it is.', when: () => !this.isNetconf() });
+      required(path.model, { message: 'Choose what kind of thing it is.' });
       pattern(path.port, /^[1-9]\d{0,4}$/, { message: 'A port is a number from 1 to 65535.' });
     },
     { submission: { action: field => this.add(field().value()) } },
@@ -110,7 +106,6 @@ export class NewTarget {
   protected readonly test = () => this.trials.connection(this.value().name, { protocol: 'gnmi' }, [creating(this.value())]);
 
   private async add(answers: Answers): Promise<void> {
-    if (this.isNetconf()) return;
     await this.attempt.run(async () => {
       await this.targets.requireFree(answers.name);
       await this.basket.add([creating(answers), ...(await this.copied(answers.name))]);

@@ -28,6 +28,7 @@ paths:
                 properties:
                   outcome: {type: string, enum: [ok, unclear, failed, not-tried]}
                   message: {type: string}
+                  modules: {type: array, items: {type: string}, description: The YANG modules that a gNMI device announces.}
   /api/v1/netconf/host-key:
     post:
       operationId: fetchHostKey

@@ -1,9 +1,13 @@
 package dev.trimtab.app;
 
 import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
+import java.util.List;
 
 /** How a test of a connection went. The message is a sentence without its full stop. */
-record ConnectionOutcome(String outcome, String message) {
+record ConnectionOutcome(String outcome, String message, List<String> modules) {
+    private ConnectionOutcome(String outcome, String message) {
+        this(outcome, message, List.of());
+    }
 
     /** The system has given an answer of its protocol. */
     static ConnectionOutcome ok(String message) {
@@ -25,10 +29,14 @@ record ConnectionOutcome(String outcome, String message) {
     }
 
     ConnectionOutcome and(String sentence) {
-        return new ConnectionOutcome(outcome, message + ". " + sentence);
+        return new ConnectionOutcome(outcome, message + ". " + sentence, modules);
+    }
+
+    ConnectionOutcome withModules(List<String> announced) {
+        return new ConnectionOutcome(outcome, message, announced);
     }
 
     ConnectionOutcomeDto dto() {
-        return new ConnectionOutcomeDto(outcome, message + ".");
+        return new ConnectionOutcomeDto(outcome, message + ".", modules.isEmpty() ? null : modules);
     }
 }

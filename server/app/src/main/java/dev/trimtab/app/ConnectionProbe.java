@@ -95,7 +95,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
                 }
                 GnmiProbe.Result result = GnmiProbe.of(settings, source);
                 yield result.answers()
-                        ? ConnectionOutcome.ok(result.message())
+                        ? ConnectionOutcome.ok(result.message()).withModules(result.modules())
                         : ConnectionOutcome.failed(result.message());
             }
             default -> throw Json.malformed("protocol is one of http, kubernetes, git, gnmi and netconf");

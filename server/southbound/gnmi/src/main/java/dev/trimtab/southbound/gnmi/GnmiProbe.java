@@ -3,11 +3,13 @@ package dev.trimtab.southbound.gnmi;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.ModelData;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 
 /** Asks a backend on the network once for its capabilities, over a channel as the server's own connection has it. */
 public final class GnmiProbe {
@@ -16,8 +18,12 @@ public final class GnmiProbe {
 
     private GnmiProbe() {}
 
-    /** Whether an address has answered in gNMI, with a message for the operator. */
-    public record Result(boolean answers, String message) {}
+    /** Whether an address has answered in gNMI, with a message for the operator and the announced modules. */
+    public record Result(boolean answers, String message, List<String> modules) {
+        Result(boolean answers, String message) {
+            this(answers, message, List.of());
+        }
+    }
 
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     public static Result of(ConnectionSettings settings, CredentialSource credentials) {
@@ -40,10 +46,15 @@ public final class GnmiProbe {
         String place = address + ", port " + port;
         ManagedChannel channel = dialer.open(address);
         try {
-            var _ = gNMIGrpc.newBlockingStub(channel)
+            var answer = gNMIGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(TIMEOUT)
                     .capabilities(CapabilityRequest.getDefaultInstance());
-            return new Result(true, place + " answers in gNMI");
+            return new Result(
+                    true,
+                    place + " answers in gNMI",
+                    answer.getSupportedModelsList().stream()
+                            .map(ModelData::getName)
+                            .toList());
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
             return new Result(

@@ -1,0 +1,132 @@
+import { Component, computed, inject, linkedSignal, resource, signal } from '@angular/core';
+import { debounce, form, FormField } from '@angular/forms/signals';
+import { Router, RouterLink } from '@angular/router';
+import { Devices } from '../../api/devices';
+import { Models } from '../../api/models';
+import { Problem } from '../../api/problem';
+import { Schemas } from '../../api/schemas';
+import { SYSTEM } from '../../api/targets';
+import type { Warned } from '../../model/api-types';
+import { parsePath } from '../../model/path';
+import { AddElsewhere } from '../../ui/add-elsewhere';
+import { Attempt } from '../../ui/attempt';
+import { latest } from '../../ui/latest';
+import { ProblemNote } from '../../ui/problem-note';
+import { WarningsNote } from '../../ui/warnings-note';
+import { FIRST_ANSWERS, hasNewLogin, NEW_LOGIN, sourceOf } from './answers';
+import { ColumnTable } from './column-table';
+import { ImportResults } from './import-results';
+import { Messages } from './messages';
+import { KeyResult, Onboarding } from './onboarding';
+
+const TYPING_MS = 500;
+
+/** Leads from an address or a device list to targets that have their model and their configuration. */
+@Component({
+  selector: 'tt-add-routers',
+  imports: [AddElsewhere, ColumnTable, FormField, ImportResults, Messages, ProblemNote, RouterLink, WarningsNote],
+  providers: [Onboarding],
+  templateUrl: './add-routers.html',
+  styleUrl: './add-routers.scss',
+})
+export class AddRouters {
+  private readonly devices = inject(Devices);
+  private readonly api = inject(Models);
+  private readonly schemas = inject(Schemas);
+  private readonly router = inject(Router);
+  protected readonly onboarding = inject(Onboarding);
+  protected readonly attempt = new Attempt();
+  protected readonly newLogin = NEW_LOGIN;
+
+  protected readonly models = resource({
+    loader: async ({ abortSignal }) => (await this.api.list(abortSignal)).filter(one => one.name !== SYSTEM),
+  });
+  protected readonly logins = resource({ loader: () => this.onboarding.logins().catch(() => []) });
+  private readonly schema = resource({
+    loader: () => this.schemas.at(SYSTEM, parsePath('/system/targets/target/connection')).catch(() => undefined),
+  });
+  protected readonly settings = computed(() => Object.keys(this.schema.value()?.properties ?? {}));
+  protected readonly profiles = computed(() => this.schema.value()?.properties?.['profile']?.enum ?? []);
+
+  protected readonly answers = signal({ ...FIRST_ANSWERS });
+  protected readonly fields = form(this.answers, path => {
+    for (const typed of [path.address, path.name, path.sheet, path.port, path.others]) debounce(typed, TYPING_MS);
+  });
+  protected readonly isFile = computed(() => this.answers().source === 'file');
+  protected readonly hasNewLogin = computed(() => hasNewLogin(this.answers()));
+  protected readonly file = signal<File | undefined>(undefined);
+  private readonly sheet = computed(() => this.answers().sheet);
+  protected readonly columns = linkedSignal({ source: () => [this.file(), this.sheet()], computation: (): Record<string, string> => ({}) });
+
+  private readonly source = computed(() => sourceOf(this.answers(), this.file(), this.columns()), {
+    equal: (one, other) => one?.file === other?.file && JSON.stringify(one?.query) === JSON.stringify(other?.query),
+  });
+  protected readonly preview = resource({
+    params: this.source,
+    loader: ({ params, abortSignal }) => this.devices.preview(params, abortSignal),
+  });
+  protected readonly list = latest(this.preview, () => this.source()?.file ?? !this.source());
+  private readonly routers = computed(() => this.list()?.targets ?? []);
+  private readonly netconfRouters = computed(() => this.routers().filter(one => one.connection['protocol'] === 'netconf'));
+  private readonly endpoints = computed(() =>
+    JSON.stringify(this.routers().map(({ name, connection: { protocol, address, port } }) => [name, protocol, address, port])),
+  );
+  protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.hasNewLogin()], computation: (): KeyResult[] => [] });
+  protected readonly match = linkedSignal({
+    source: this.endpoints,
+    computation: (): { model: string; reason: string } | undefined => undefined,
+  });
+  /** Those of a dry run. A second click accepts them. */
+  protected readonly warnings = linkedSignal({ source: this.source, computation: (): Warned | undefined => undefined });
+  protected readonly done = signal<{ added: number; updated: number; imports: string[] } | undefined>(undefined);
+
+  protected readonly hasModelColumn = computed(() => !!this.list()?.columns.some(column => column.field === 'model'));
+  private readonly model = computed(() => this.answers().model || (this.hasModelColumn() ? '' : (this.match()?.model ?? '')));
+  private readonly lacksModel = computed(() => this.routers().length > 0 && !this.model() && !this.hasModelColumn());
+  private readonly lacksKeys = computed(() => this.hasNewLogin() && this.netconfRouters().length > 0 && !this.keys().length);
+  protected readonly mustConnect = computed(() => this.lacksKeys() || (this.lacksModel() && !this.netconfRouters().length));
+
+  /** Why the guide cannot go on yet. */
+  protected readonly obstacle = computed(() => {
+    const [list, { username, password }] = [this.list(), this.answers()];
+    if (!this.source()) return this.isFile() ? 'Choose a file.' : 'Enter an address.';
+    if (this.preview.isLoading()) return 'Checking…';
+    if (!list || this.preview.error() || list.faults.length) return 'Correct the errors in step 1.';
+    if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
+    if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
+    return list.added && this.hasNewLogin() && !(username && password) ? 'Enter the user and the password.' : '';
+  });
+  protected readonly action = computed(() => {
+    const count = this.routers().length;
+    if (this.warnings()) return 'Accept the warnings and commit';
+    if (this.keys().length) return count > 1 ? 'Accept the keys and add' : 'Accept the key and add';
+    if (!count && this.list()?.updated) return 'Update';
+    return count > 1 ? `Add ${count} routers` : 'Add router';
+  });
+
+  protected async connect(): Promise<void> {
+    await this.attempt.run(async () => {
+      if (this.lacksKeys()) this.keys.set(await this.onboarding.hostKeys(this.netconfRouters()));
+      else this.match.set(await this.onboarding.matchingModel(this.answers(), this.routers()));
+    });
+  }
+
+  protected async add(): Promise<void> {
+    if (await this.attempt.run(() => this.commit())) return;
+    const { approval } = Problem.from(this.attempt.failure());
+    if (approval) await this.router.navigate(['/approvals', approval]);
+  }
+
+  private async commit(): Promise<void> {
+    const asked = this.lacksModel() ? this.netconfRouters() : this.routers();
+    const answers = await this.onboarding.prepare({ ...this.answers(), model: this.model() }, asked, this.keys(), this.lacksModel());
+    const source = sourceOf(answers, this.file(), this.columns())!;
+    this.onboarding.step.set('Adding…');
+    if (!this.warnings()) {
+      const plan = await this.devices.add(source, true);
+      if (plan.warnings?.length || plan['not-in-effect']?.length) return this.warnings.set(plan);
+    }
+    const { added, updated } = await this.devices.add(source);
+    this.done.set({ added, updated, imports: answers.mode === 'no-import' ? [] : this.routers().map(one => one.name) });
+  }
+}

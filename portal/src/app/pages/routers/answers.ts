@@ -1,0 +1,66 @@
+import type { DeviceSource } from '../../api/devices';
+
+/** In place of the name of stored credentials. No credentials can have this name. */
+export const NEW_LOGIN = '(new)';
+
+export const FIRST_ANSWERS = {
+  source: 'address' as 'address' | 'file',
+  address: '',
+  name: '',
+  sheet: '',
+  skips: false,
+  updates: false,
+  protocol: 'netconf' as 'netconf' | 'gnmi' | 'plain-gnmi',
+  port: '',
+  profile: '',
+  credentials: NEW_LOGIN,
+  username: '',
+  password: '',
+  ca: '',
+  /** Name and version; empty to take it from the device or the file. */
+  model: '',
+  modules: '',
+  others: '',
+  mode: 'observe' as 'observe' | 'manage' | 'no-import',
+};
+
+export type Answers = typeof FIRST_ANSWERS;
+
+export function hasNewLogin({ protocol, credentials }: Answers): boolean {
+  return protocol !== 'plain-gnmi' && credentials === NEW_LOGIN;
+}
+
+/** The settings that decide how a device is reached. */
+function connectionOf({ protocol, credentials, profile }: Answers) {
+  return {
+    protocol: protocol === 'netconf' ? 'netconf' : 'gnmi',
+    tls: protocol === 'plain-gnmi' ? false : undefined,
+    credentials: protocol === 'plain-gnmi' || credentials === NEW_LOGIN ? undefined : credentials || undefined,
+    profile: profile || undefined,
+  };
+}
+
+export function sourceOf(answers: Answers, file: File | undefined, columns: Record<string, string>): DeviceSource | undefined {
+  const [model, version] = answers.model.split(' ');
+  const port = answers.source === 'file' ? answers.port.trim() : '';
+  const chosen = pairs({ ...connectionOf(answers), model, version, port, 'observe-only': answers.mode === 'observe' });
+  const query = { defaults: [chosen, answers.others.trim()].filter(Boolean).join(), fallbacks: 'drift=report', 'map-names': true };
+  if (answers.source === 'address') {
+    const address = answers.address.trim();
+    return address ? { query: { ...query, address, name: answers.name.trim() || address } } : undefined;
+  }
+  const options = {
+    columns: pairs(columns),
+    sheet: answers.sheet || undefined,
+    'skip-without-address': answers.skips,
+    update: answers.updates,
+  };
+  return file && { file, query: { ...query, ...options } };
+}
+
+function pairs(values: Record<string, string | boolean | undefined>): string {
+  return Object.entries(values)
+    .filter(([, value]) => value !== undefined && value !== '')
+    .map(pair => pair.join('='))
+    .join();
+}

@@ -1,0 +1,147 @@
+import { inject, Injectable, signal } from '@angular/core';
+import { Configurations } from '../../api/configurations';
+import { Devices, entryOperation, HostKey, NewDevice } from '../../api/devices';
+import { Models } from '../../api/models';
+import { Problem } from '../../api/problem';
+import { CREDENTIALS, SYSTEM } from '../../api/targets';
+import { Trials } from '../../api/trials';
+import { Answers, hasNewLogin } from './answers';
+import { inParallel } from './in-parallel';
+
+const VERSION = '1.0.0';
+const PROBED_MAX = 3;
+/** Modules that unrelated models share. */
+const COMMON = /-(types|extensions)$|^iana-/;
+
+export interface KeyResult {
+  name: string;
+  key?: HostKey;
+  failure?: string;
+}
+
+/** Prepares the login and the model of new routers. Each guide has its own instance, so a second try stores nothing twice. */
+@Injectable()
+export class Onboarding {
+  private readonly devices = inject(Devices);
+  private readonly models = inject(Models);
+  private readonly trials = inject(Trials);
+  private readonly configurations = inject(Configurations);
+  private readonly fetched = new Map<string, string>();
+  private storedLogin = '';
+
+  readonly step = signal('');
+  readonly notes = signal<string[]>([]);
+
+  async logins(): Promise<string[]> {
+    const all = await this.configurations.find(SYSTEM, CREDENTIALS, { content: 'all', fields: 'name' });
+    return (all as { name: string }[] | undefined)?.map(one => one.name) ?? [];
+  }
+
+  /** Fails if no router answers. */
+  async hostKeys(routers: NewDevice[]): Promise<KeyResult[]> {
+    const results: KeyResult[] = [];
+    await inParallel(routers, async ({ name, connection }) => {
+      this.step.set(`Reading host keys: ${results.length} of ${routers.length}…`);
+      try {
+        results.push({ name, key: await this.devices.hostKey(String(connection['address']), Number(connection['port'])) });
+      } catch (error) {
+        results.push({ name, failure: Problem.from(error).message });
+      }
+    });
+    if (results.every(one => one.failure)) throw Problem.local(results[0].failure!);
+    return results.sort((one, other) => one.name.localeCompare(other.name));
+  }
+
+  /** gNMI names a device's modules, but has no way to download them. */
+  async matchingModel(answers: Answers, routers: NewDevice[]): Promise<{ model: string; reason: string }> {
+    const { router, modules } = await this.probe(answers, routers, []);
+    const [best] = (await this.models.list())
+      .filter(model => model.name !== SYSTEM)
+      .map(({ name, version, modules: all }) => {
+        const own = all.filter(one => !COMMON.test(one.name));
+        return { model: `${name} ${version}`, size: own.length, shared: own.filter(one => modules.includes(one.name)).length };
+      })
+      .reverse()
+      .sort((one, other) => other.shared - one.shared || one.size - other.size);
+    if (!best?.shared) {
+      throw Problem.local(
+        `${router.name} answers, but no model here has its modules. gNMI cannot download them. Add the vendor's YANG files as a model, or choose a model.`,
+      );
+    }
+    const share = best.shared === best.size ? 'all its' : `${best.shared} of its ${best.size}`;
+    return { model: best.model, reason: `${router.name} has ${share} modules` };
+  }
+
+  /** Stores a new login after a router has accepted it, and fetches the model. Returns the answers with their names. */
+  async prepare(answers: Answers, routers: NewDevice[], keys: KeyResult[], fetchesModel: boolean): Promise<Answers> {
+    // A list with a stored login and a known model can be added while its routers are offline.
+    if (!routers.length || (answers.source === 'file' && !hasNewLogin(answers) && !fetchesModel)) return answers;
+    const { router } = await this.probe(answers, routers, keys);
+    let { credentials } = answers;
+    if (hasNewLogin(answers)) {
+      const login = await this.newLogin(answers, router, keys);
+      await this.devices.commit(login.operation);
+      if (!this.storedLogin) this.note(`The login is stored as the credentials ${login.name}.`);
+      credentials = this.storedLogin = login.name;
+    }
+    const model = fetchesModel ? await this.fetchModel(router, credentials, answers.modules) : answers.model;
+    return { ...answers, credentials, model };
+  }
+
+  note(...texts: string[]): void {
+    this.notes.update(notes => [...notes, ...texts]);
+  }
+
+  /** Finds a router that accepts the login. Nothing is stored. */
+  private async probe(answers: Answers, routers: NewDevice[], keys: KeyResult[]): Promise<{ router: NewDevice; modules: string[] }> {
+    const anyModel = (await this.models.list()).find(one => one.name !== SYSTEM);
+    const login = hasNewLogin(answers) ? await this.newLogin(answers, routers[0], keys) : undefined;
+    const silent = new Set(keys.filter(one => one.failure).map(one => one.name));
+    const failures: string[] = [];
+    for (const router of routers.filter(one => !silent.has(one.name)).slice(0, PROBED_MAX)) {
+      this.step.set(`Logging in to ${router.name}…`);
+      const connection = { ...router.connection, ...(login && { credentials: login.name }) };
+      const target = entryOperation('create', 'target', router.name, { model: anyModel?.name, version: anyModel?.version, connection });
+      const {
+        outcome,
+        message,
+        modules = [],
+      } = await this.trials.connection(router.name, { protocol: 'gnmi' }, login ? [login.operation, target] : [target]);
+      // Where a new target needs an approval, the server tests nothing.
+      if (outcome === 'ok' || (outcome === 'not-tried' && answers.model)) return { router, modules };
+      failures.push(message);
+    }
+    throw Problem.local(failures.join(' '));
+  }
+
+  private async newLogin({ username, password, ca, protocol }: Answers, router: NewDevice, keys: KeyResult[]) {
+    const name = this.storedLogin || freeName(router.name, await this.logins());
+    const hosts = keys.flatMap(one => one.key?.['known-hosts'].trim() ?? []).join('\n');
+    const files = { username, password, known_hosts: hosts || undefined, 'ca.crt': (protocol === 'gnmi' && ca) || undefined };
+    return { name, operation: entryOperation(this.storedLogin ? 'replace' : 'create', 'credential', name, { files }) };
+  }
+
+  private async fetchModel(router: NewDevice, credentials: string, modules: string): Promise<string> {
+    const key = JSON.stringify([router.connection['address'], router.connection['port'], modules]);
+    if (!this.fetched.has(key)) {
+      this.step.set(`Fetching the model from ${router.name}…`);
+      const found = await this.devices.model(
+        { ...router.connection, ...(credentials && { credentials }) },
+        modules.split(/[\s,]+/).filter(Boolean),
+      );
+      const taken = (await this.models.list()).map(one => one.name);
+      const name = freeName(router.name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), taken);
+      await this.models.add(name, VERSION, found.model);
+      this.fetched.set(key, `${name} ${VERSION}`);
+      this.note(`The modules of ${router.name} are stored as the model ${name} ${VERSION}.`, ...found.warnings);
+    }
+    return this.fetched.get(key)!;
+  }
+}
+
+function freeName(wanted: string, taken: string[]): string {
+  const stem = wanted.slice(0, 58);
+  let name = stem;
+  for (let number = 2; taken.includes(name); number++) name = `${stem}-${number}`;
+  return name;
+}
