@@ -25,7 +25,7 @@ describe() {
 
 describe_all() {
     # The help lists commands at the start of a line, with commas between them.
-    for command in $("$launcher" --help | sed -n -E 's/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' | tr -d , | tr ' ' '\n' | sort -u); do
+    for command in $("$launcher" --help --all | sed -n -E 's/^  ([a-z][a-z-]*(, [a-z][a-z-]*)*).*/\1/p' | tr -d , | tr ' ' '\n' | sort -u); do
         case $command in
             build | manual | package | install | test | bench) ;; # for those who work on the checkout
             *) describe "$command" ;;
@@ -33,6 +33,7 @@ describe_all() {
     done
     describe models compare
     describe rollout # since 0.4.0 the help lists it as rollouts
+    for command in approvals rollback transactions; do describe "$command"; done # not listed either
 }
 
 {

@@ -92,7 +92,7 @@ check_programs() {
     [ -s docs/how-to/install.md ] || fail 'there are no docs'
     [ -s app/manual/index.html ] || [ -z "${CI:-}" ] || fail 'there is no manual for the portal'
     expect "^trimtab $version\$" "$trimtab" --version
-    expect '^  reset-password ' "$trimtab" --help
+    expect '^  reset-password ' "$trimtab" help --all
     expect --listen "$trimtab" sd-core --help
     expect --jar "$trimtab" plugin-host --help
     expect . "$trimtab" models compare yang/adapter/1.0.0 yang/adapter/1.0.0

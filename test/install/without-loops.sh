@@ -57,5 +57,5 @@ grep -rqF /api/v1/services portal/target/site || fail 'the portal lacks the page
 status=0
 TRIMTAB_SESSION=$work/session.json ./trimtab loops --server "$url" >"$work/answer" 2>&1 || status=$?
 cat "$work/answer"
-[[ $status -eq 2 && $(./trimtab --help) != *$'\n  loops '* ]] || fail "loops is still a command, which ended with $status"
+[[ $status -eq 2 && $(./trimtab help --all) != *$'\n  loops '* ]] || fail "loops is still a command, which ended with $status"
 echo 'the product works without loops'

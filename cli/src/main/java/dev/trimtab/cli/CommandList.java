@@ -1,14 +1,38 @@
 package dev.trimtab.cli;
 
 import dev.trimtab.cli.grammar.Job;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The commands in {@code trimtab --help}: the first steps, then all commands by the job that they are for. */
-final class CommandList implements IHelpSectionRenderer {
+/**
+ * The commands in the help: the daily ones, or all by the job that they are for.
+ *
+ * @param showsAll known only after the command line is parsed
+ */
+record CommandList(BooleanSupplier showsAll) implements IHelpSectionRenderer {
+    private static final List<String> DAILY = List.of(
+            "status",
+            "targets",
+            "import",
+            "get",
+            "ask",
+            "set",
+            "delete",
+            "apply",
+            "drift",
+            "history",
+            "undo",
+            "requests");
+
+    /** A listed command does the same, and names them in its help. */
+    private static final Set<String> UNLISTED = Set.of("approvals");
+
     private static final int NAME_COLUMN = 20;
 
     private static final String FIRST_STEPS = """
@@ -22,9 +46,13 @@ final class CommandList implements IHelpSectionRenderer {
 
     @Override
     public String render(Help help) {
-        var text = new StringBuilder(FIRST_STEPS);
+        if (!showsAll.getAsBoolean()) {
+            return FIRST_STEPS
+                    + "%nDaily commands:%n%s%n'trimtab help --all' lists all commands.%n".formatted(table(help, DAILY));
+        }
+        var text = new StringBuilder();
         for (Job job : Job.values()) {
-            text.append("%n%s:%n%s".formatted(job.title(), table(help, job)));
+            text.append("%n%s:%n%s".formatted(job.title(), table(help, Catalog.namesOf(job))));
         }
         return text.toString();
     }
@@ -34,13 +62,14 @@ final class CommandList implements IHelpSectionRenderer {
         return command.usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
     }
 
-    private static Help.TextTable table(Help help, Job job) {
+    private static Help.TextTable table(Help help, List<String> names) {
         Help.TextTable table = Help.TextTable.forColumns(
                 help.colorScheme(),
                 new Help.Column(NAME_COLUMN, 2, Help.Column.Overflow.SPAN),
                 new Help.Column(help.commandSpec().usageMessage().width() - NAME_COLUMN, 0, Help.Column.Overflow.WRAP));
         table.indentWrappedLines = 0;
-        Catalog.namesOf(job).stream()
+        names.stream()
+                .filter(name -> !UNLISTED.contains(name))
                 .map(help.commandSpec().subcommands()::get)
                 .filter(Objects::nonNull)
                 .map(CommandLine::getCommandSpec)

@@ -48,6 +48,9 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--version", description = "shows the versions of the server, its data format, models and adapters")
     private boolean version;
 
+    @Option(names = "--all", description = "with --help: lists all commands")
+    private boolean listsAll;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -84,7 +87,8 @@ public final class Main implements Callable<Integer> {
 
     /** Of a command line that begins with a command, only that one is built: building all takes longer than most commands do. */
     static CommandLine commandLine(Terminal terminal, String... words) {
-        var all = new CommandLine(new Main());
+        var main = new Main();
+        var all = new CommandLine(main);
         String first = words.length == 0 ? "" : words[0];
         List<TopCommand> commands = Catalog.all()
                 .filter(command -> command.isCalled(first))
@@ -98,7 +102,7 @@ public final class Main implements Callable<Integer> {
                 explainExitCodes(command);
             }
         }
-        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList());
+        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList(() -> main.listsAll));
         var failures = new Failures();
         return all.registerConverter(ConfigPath.class, text -> path(text, terminal))
                 .setExpandAtFiles(false)

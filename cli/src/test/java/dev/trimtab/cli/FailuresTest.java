@@ -88,7 +88,7 @@ class FailuresTest {
     void whoGetsNoOutcomeIsToldHowToAsk() throws IOException {
         assertThat(answered(504, "{\"detail\": \"why\"}"))
                 .isEqualTo(new CommandRun(
-                        3, "", "trimtab: why\nsee whether it was committed: trimtab transactions --by USER\n"));
+                        3, "", "trimtab: why\nsee whether it was committed: trimtab history --by USER\n"));
     }
 
     @Test

@@ -100,7 +100,12 @@ class GrammarTest {
         assertThat(Job.values())
                 .allSatisfy(job -> assertThat(Catalog.namesOf(job)).hasSizeLessThan(9));
         assertThat(new CommandRun.Place(folder).run("--help").out())
-                .containsSubsequence("1. trimtab up", "2. trimtab login", "3. trimtab targets", "Start:", "logout");
+                .containsSubsequence(
+                        "1. trimtab up", "2. trimtab login", "3. trimtab targets", "  history", "  undo", "help --all")
+                .doesNotContain("logout");
+        assertThat(new CommandRun.Place(folder).run("--all", "--help").out())
+                .containsSubsequence("Start:", "logout", "  requests")
+                .doesNotContain("  approvals");
     }
 
     @Test
@@ -166,6 +171,9 @@ class GrammarTest {
                 "transactions 12 --timeline|transaction show 12 --timeline",
                 "transactions 12 --timeline|transactions --timeline show 12",
                 "transactions --by ann|transactions list --by ann",
+                "transactions show 12|history 12",
+                "rollback 12|undo 12",
+                "targets add a --model m/1.0.0|targets add a --model m --version 1.0.0",
                 "pending|pending-commits list",
                 "approvals|approval list",
             })

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 public final class ApprovalOption {
     @Option(
             names = "--request-approval",
-            description = "requests an approval if a second person must agree; see 'approvals'")
+            description = "requests an approval if a second person must agree; see 'requests'")
     private boolean isGiven;
 
     public boolean isGiven() {

@@ -49,7 +49,7 @@ public final class ChangeOptions {
 
     @Option(
             names = "--request-approval",
-            description = "requests an approval if the change needs a second person; see 'approvals'")
+            description = "requests an approval if the change needs a second person; see 'requests'")
     private boolean requestsApproval;
 
     @Option(

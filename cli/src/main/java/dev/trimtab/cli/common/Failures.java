@@ -87,7 +87,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         if (form == Form.table
                 && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
                 && !command.getCommandName().equals("call")) {
-            command.getErr().println("see whether it was committed: trimtab transactions --by USER");
+            command.getErr().println("see whether it was committed: trimtab history --by USER");
         }
         return problem.undecided() ? ExitCode.NO_VERDICT : ExitCode.REFUSED;
     }

@@ -3,15 +3,14 @@ package dev.trimtab.cli.config;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
-import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.grammar.Declaration;
-import dev.trimtab.cli.text.Outline;
-import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.SchemaText;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.targets.PickListDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
+import java.util.function.Function;
 
 /** {@code get}, {@code explain} and {@code pick}. */
 public final class ReadCommands {
@@ -26,9 +25,9 @@ public final class ReadCommands {
 
     public static void get(Declaration get) {
         get.describe(
-                "Reads the configuration and state of a target, or a part of it.",
+                "Reads the configuration and state of targets, or a part of it.",
                 "Example: trimtab get --target acme '/traffic-class[traffic-class-id=gold]' -o json");
-        var target = get.target();
+        var targets = get.targets();
         var path = get.optionalArgument("PATH", "all when left out", ConfigPath.ROOT);
         var content = get.option(
                 "--content PART",
@@ -38,20 +37,21 @@ public final class ReadCommands {
         var noDefaults = get.flag("--no-defaults", "leaves out values that nobody has set");
         var revision = get.optionOf("--revision N", "the configuration as it was at this revision", Long.class);
         var output = get.output();
-        get.runs(api -> {
-            var call = Call.at(TargetsApi.GET_DATA, target.get(), path.get())
+        Function<String, Call<?, ?>> request = target -> {
+            var call = Call.at(TargetsApi.GET_DATA, target, path.get())
                     .query("content", content.get())
                     .query("depth", depth.get() > 0 ? depth.get() : null)
                     .query("defaults", noDefaults.get() ? false : null);
-            var answer = api.send(revision.get()
+            return revision.get()
                     .map(past -> call.query("revision", past).aboutThePast())
-                    .orElse(call)
-                    .request());
-            output.print(answer.body(), () -> Outline.lines(answer.body()));
-            answer.headers().allValues("Trimtab-Warning").stream()
-                    .map(Plain::of)
-                    .forEach(get.terminal()::warn);
-            return ExitCode.OK;
+                    .orElse(call);
+        };
+        get.runs(api -> {
+            if (targets.isSelector() && revision.get().isPresent()) {
+                throw new WrongInputException("--revision needs --target, because each target has its own revisions");
+            }
+            var reads = new TargetReads(api, request, get.terminal(), output);
+            return targets.isSelector() ? reads.printAll(targets.selector().names(api)) : reads.print(targets.name());
         });
     }
 

@@ -23,8 +23,8 @@ public final class Grammar {
     public static CommandLine build(TopCommand top, Terminal terminal) {
         Supplier<Object> maker = () -> top.maker().apply(terminal);
         CommandLine command = commandLine(maker.get());
-        if (!top.aliases().isEmpty()) {
-            command.getCommandSpec().aliases(top.aliases().toArray(String[]::new));
+        command.getCommandSpec().aliases(top.aliases().toArray(String[]::new));
+        if (top.isNoun()) {
             if (!command.getSubcommands().containsKey("list")) {
                 command.addSubcommand(list(bare(maker)));
             }

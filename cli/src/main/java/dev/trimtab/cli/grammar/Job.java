@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The headings of {@code trimtab --help} and of the reference, in their order. */
+/** The headings of {@code trimtab help --all} and of the reference, in their order. */
 public enum Job {
     START("Start"),
     SEE("See how things are"),
@@ -34,7 +34,7 @@ public enum Job {
      * @param rank its position there, from 1
      */
     public TopCommand command(int rank, String name, Function<Terminal, Object> maker) {
-        return new TopCommand(name, List.of(), this, rank, maker);
+        return new TopCommand(name, List.of(), false, this, rank, maker);
     }
 
     /** The same for a command that {@code body} declares. */

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code blame}, {@code compare} and {@code rollback}. */
+/** {@code blame}, {@code compare} and {@code undo}. */
 public final class HistoryCommands {
     private HistoryCommands() {}
 
@@ -57,7 +57,7 @@ public final class HistoryCommands {
     public static void compare(Declaration compare) {
         compare.describe(
                 "Shows what changed between two revisions of a target.",
-                "'trimtab transactions --target T' shows when a target changed, and why.");
+                "'trimtab history --target T' shows when a target changed, and why.");
         var target = compare.target();
         var from = compare.argument("FROM", "a revision of the target", Long.class);
         var to = compare.optionalArgumentOf("TO", "a second revision; default: the current revision", Long.class);
@@ -80,10 +80,10 @@ public final class HistoryCommands {
         return Plain.line("{} ({} {})", side.revision(), side.model(), side.version());
     }
 
-    public static void rollback(Declaration rollback) {
-        rollback.describe(
+    public static void undo(Declaration undo) {
+        undo.describe(
                 "Undoes a transaction with a new transaction. Later changes of the same values must be undone first.");
-        var index = rollback.argument("N", "the transaction to undo", Long.class);
-        rollback.changes(_ -> Call.of(TransactionsApi.ROLL_BACK_TRANSACTION, index.get()));
+        var index = undo.argument("N", "the transaction to undo", Long.class);
+        undo.changes(_ -> Call.of(TransactionsApi.ROLL_BACK_TRANSACTION, index.get()));
     }
 }

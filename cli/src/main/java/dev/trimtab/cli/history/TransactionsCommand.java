@@ -22,7 +22,7 @@ import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code transactions [[show] N]}. */
+/** {@code history [[show] N]}. */
 public final class TransactionsCommand {
     /** The server looks at 5,000 transactions for a page, so a search ends after some 100,000. */
     private static final int SHORT_PAGES_MAX = 20;
@@ -59,7 +59,7 @@ public final class TransactionsCommand {
                         new Pages(api, search, "transactions").newest(limit.get(), before.get(), SHORT_PAGES_MAX);
                 output.print(list, () -> table(TransactionPageDto.of(list), limit.get()));
             } else if (!index.get().matches("\\d+")) {
-                throw new WrongInputException("name one transaction by its number: transactions show N");
+                throw new WrongInputException("name one transaction by its number: history show N");
             } else if (timeline.get()) { // an operation of the feature telemetry, whose records this module cannot name
                 JsonNode stages = api.send(
                                 ApiRequest.get(TransactionsApi.GET_TRANSACTION.url(index.get()) + "/timeline"))

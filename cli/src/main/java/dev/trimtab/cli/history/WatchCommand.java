@@ -107,7 +107,7 @@ public final class WatchCommand implements Callable<Integer> {
             case "missed" ->
                 terminal.err()
                         .println("trimtab: changes up to transaction " + Plain.of(data.path("transaction"))
-                                + " are missing here; 'trimtab transactions' may still have them");
+                                + " are missing here; 'trimtab history' may still have them");
             default -> {} // of models and of what a later server tells
         }
     }

@@ -24,7 +24,8 @@ public final class RequestCommands {
     public static void requests(Declaration requests) {
         requests.describe(
                 "Lists changes that wait for reviewers; approves, rejects and commits them.",
-                "To accept a proposal, commit it. That counts as your approval.");
+                "To accept a proposal, commit it. That counts as your approval.",
+                "'trimtab approvals' is the same for approval requests only.");
         list(requests, ReviewsApi.LIST_CHANGE_REQUESTS, "changeRequests");
         show(requests, ReviewsApi.GET_CHANGE_REQUEST);
         decide(requests, ReviewsApi.APPROVE_CHANGE_REQUEST, ReviewsApi.REJECT_CHANGE_REQUEST);

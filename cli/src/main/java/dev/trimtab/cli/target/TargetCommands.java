@@ -57,6 +57,7 @@ public final class TargetCommands {
                 },
                 answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));
         TargetsAddCommand.addTo(targets);
+        TargetsRemoveCommand.addTo(targets);
         ObserveCommands.addTo(targets);
     }
 
@@ -133,7 +134,7 @@ public final class TargetCommands {
                 "--restore-access",
                 "with --correct after a restore: gives them access again");
         var approval = drift.options(new ApprovalOption());
-        drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'approvals'");
+        drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'requests'");
 
         OutputOptions output = drift.output();
         drift.runs(api -> {

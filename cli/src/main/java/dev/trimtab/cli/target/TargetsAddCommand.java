@@ -8,6 +8,7 @@ import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.fleet.FleetApi;
 import dev.trimtab.contract.fleet.TargetImportDto;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** {@code targets add}. */
@@ -27,12 +29,15 @@ final class TargetsAddCommand {
     static void addTo(Declaration targets) {
         Declaration add = targets.verb(
                 "add",
-                "Adds the devices of a CSV or XLSX file, such as NetBox's export, in one transaction.",
-                "Example: trimtab targets add --model openconfig --version 1.0.0 --credentials lab --dry-run devices.csv");
-        var file = add.argument("FILE", "the file, or - for standard input", Path.class);
+                "Adds one target, or the devices of a CSV or XLSX file in one transaction.",
+                "Example: trimtab targets add leaf-1 --address 192.0.2.7:57400 --model openconfig --credentials lab",
+                "Example: trimtab targets add devices.csv --model openconfig --credentials lab --dry-run");
+        var source = add.argument("SOURCE", "the name of one target, a file, or - for standard input");
+        var address = add.optionOf("--address HOST[:PORT]", "the address of the one target", String.class);
+        var model = add.optionOf("--model MODEL", "the model of new targets, as NAME or NAME/VERSION", String.class);
         Map<String, Supplier<Optional<String>>> named = new LinkedHashMap<>();
-        named.put("model", add.optionOf("--model MODEL", "the model of new targets", String.class));
-        named.put("version", add.optionOf("--version VERSION", "its version", String.class));
+        named.put("model", () -> model.get().map(text -> text.replace("/", ",version=")));
+        named.put("version", add.optionOf("--version VERSION", "its version, if the server has several", String.class));
         named.put("credentials", add.optionOf("--credentials NAME", "the credentials of new targets", String.class));
         named.put("protocol", add.optionOf("--protocol TEXT", "gnmi or netconf", String.class));
         named.put("port", add.optionOf("--port PORT", "the port of new targets", String.class));
@@ -50,26 +55,37 @@ final class TargetsAddCommand {
         var observes = add.flag("--observe-only", "never writes to the new targets, and imports them periodically");
         var updates = add.flag("--update", "updates existing targets with the values in the file");
         var options = add.options(new ChangeOptions());
-        var output = add.options(new ChangeOutput(add.terminal(), answer -> lines(TargetImportDto.of(answer))));
+        BooleanSupplier isOne = () -> address.get().isPresent() || isName(source.get());
+        var output = add.options(
+                new ChangeOutput(add.terminal(), answer -> lines(TargetImportDto.of(answer), isOne.getAsBoolean())));
         add.runs(api -> {
             List<String> defaults = new ArrayList<>(others.get());
             named.forEach((field, value) -> value.get().ifPresent(text -> defaults.add(field + "=" + text)));
             if (observes.get()) {
                 defaults.add("observe-only=true");
             }
-            if (add.terminal().isInteractive() && defaults.stream().noneMatch(pair -> pair.matches("(.*,)?drift=.*"))) {
-                defaults.add("drift=report");
-            }
             var call = Call.of(FleetApi.ADD_TARGETS)
                     .filter("defaults", pairs(defaults))
+                    .filter("fallbacks", add.terminal().isInteractive() ? "drift=report" : "")
                     .filter("columns", pairs(columns.get()))
                     .query("sheet", sheet.get().orElse(null))
                     .query("map-names", mapsNames.get())
                     .query("skip-without-address", skips.get())
                     .query("update", updates.get())
                     .longerBy(Duration.ofMinutes(5));
-            return output.make(api, call.request().file(add.terminal().bytes(file.get(), BYTES_MAX)), options);
+            var request = isOne.getAsBoolean()
+                    ? call.query("name", source.get())
+                            .query("address", address.get().orElse(null))
+                            .request()
+                            .file(new byte[0])
+                    : call.request().file(add.terminal().bytes(Path.of(source.get()), BYTES_MAX));
+            return output.make(api, request, options);
         });
+    }
+
+    /** A word with a dot counts as a file, so that a mistyped file name adds no target. */
+    private static boolean isName(String word) {
+        return word.matches("[^./-][^./]*") && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word)));
     }
 
     private static String pairs(List<String> pairs) {
@@ -79,13 +95,13 @@ final class TargetsAddCommand {
         return String.join(",", pairs);
     }
 
-    private static List<String> lines(TargetImportDto answer) {
+    private static List<String> lines(TargetImportDto answer, boolean isOne) {
         List<String> columns = answer.columns().entrySet().stream()
                 .map(one -> one.getKey() + " as " + one.getValue())
                 .toList();
         return new Lines()
                 .addEach("{}", answer.notes())
-                .add("columns: {}", String.join(", ", columns))
+                .addIf(!isOne, "columns: {}", String.join(", ", columns))
                 .addIf(!answer.ignored().isEmpty(), "not stored: {}", String.join(", ", answer.ignored()))
                 .add(
                         "targets: {} new, {} updated, {} unchanged, {} skipped",

@@ -105,7 +105,7 @@ final class RolloutText {
         if (Set.of("completed", "catching-up").contains(rollout.status())
                 && !rollout.transactionsOrEmpty().isEmpty()) {
             lines.add(
-                    "an undo needs 'trimtab rollback N' for each wave: {}",
+                    "an undo needs 'trimtab undo N' for each wave: {}",
                     rollout.transactionsOrEmpty().reversed());
         }
         boolean isOfBundle = isOfBundle(rollout);

@@ -1,0 +1,54 @@
+package dev.trimtab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TargetVerbsTest {
+    @TempDir
+    Path folder;
+
+    private static ScriptedServer lab() throws IOException {
+        return new ScriptedServer()
+                .answer(
+                        "GET /api/v1/targets?selector=lab",
+                        200,
+                        "{\"targets\": [{\"name\": \"a\"}, {\"name\": \"b\"}]}");
+    }
+
+    @Test
+    void addTellsANameFromAMissingFile() throws IOException {
+        try (var server = lab()) {
+            server.run(folder, "targets add a.lab --address localhost --model m");
+
+            assertThat(server.last().line()).contains("name=a.lab", "address=localhost");
+            assertThat(server.run(folder, "targets add absent.csv --model m").err())
+                    .contains("no file absent.csv");
+        }
+    }
+
+    @Test
+    void removeCommitsOnlyAfterConsent() throws IOException {
+        String plan = "{\"changed\": true, \"targets\": []}";
+        try (var server = lab().answer("POST /api/v1/transactions?dry-run=true", 200, plan)
+                .answer("POST /api/v1/transactions", 201, plan)) {
+            assertThat(server.run(folder, "targets remove -l lab").code()).isEqualTo(1);
+            assertThat(server.lines()).doesNotContain("POST /api/v1/transactions");
+
+            assertThat(server.run(folder, "targets remove -l lab --yes").code()).isZero();
+            assertThat(server.last().body()).contains("target[name=a]", "target[name=b]");
+        }
+    }
+
+    @Test
+    void getPrintsEachSelectedTargetAndNamesTheUnread() throws IOException {
+        try (var server = lab().answer("GET /api/v1/targets/a/data?content=all&path=%2Fmtu", 200, "9000")
+                .answer("GET /api/v1/targets/b/data?content=all&path=%2Fmtu", 403, "{\"detail\": \"denied\"}")) {
+            assertThat(server.run(folder, "get -l lab /mtu -o yaml"))
+                    .isEqualTo(new CommandRun(1, "a: 9000\n", "trimtab: warning: b: denied\n"));
+        }
+    }
+}
