@@ -37,27 +37,29 @@ note_packages() {
         dpkg-query -S "$file" "${file#/usr}" "$(readlink -f "$file")" 2>/dev/null || true
     done | sed -n '/^diversion/!s/[:,].*//p' | sort -u); do
         dpkg-query -s "$package" >"$root/var/lib/dpkg/status.d/$package"
-        cp -L --parents "/usr/share/doc/$package/copyright" "$root" 2>/dev/null || true
+        cp -L --parents "/usr/share/doc/$package/copyright" "$root" 2>/dev/null || true # Linux only
         components+=("pkg:deb/$vendor/$package@$(dpkg-query -W -f '${Version}' "$package" | sed 's/+/%2B/g; s/:/%3A/g')")
     done
 }
 
 # Fills the folder $1 with what the image needs beside the installation: Helm, the programs of the start script, and their libraries.
 stage_system() {
-    local root=$1 program programs=() files libc extra
+    local root=$1 program programs=() files=() library libc extra
     for program in bash env readlink cat ls; do
         programs+=("$(type -P "$program")")
     done
     mkdir -p "$root"/{usr/bin,etc,proc,sys,dev}
     cp -L "${programs[@]}" "$helm" "$root/usr/bin"
-    mapfile -t files < <(libraries_of "${programs[@]}" "$helm" "$staged"/runtime/{bin/java,lib/server/libjvm.so,lib/lib{java,net,nio,zip}.so})
+    while read -r library; do
+        files+=("$library")
+    done < <(libraries_of "${programs[@]}" "$helm" "$staged"/runtime/{bin/java,lib/server/libjvm.so,lib/lib{java,net,nio,zip}.so})
     libc=$(printf '%s\n' "${files[@]}" | grep '/libc\.so')
     # What is loaded at run time: by name resolution, and by the native libraries in jars.
     for extra in "${libc%/*}"/lib{nss_dns.so.2,nss_files.so.2,resolv.so.2,gcc_s.so.1,crypt.so.1} \
         /usr/lib/locale/C.{utf8,UTF-8} /etc/ssl/certs/ca-certificates.crt /etc/os-release; do
         [ ! -e "$extra" ] || files+=("$extra")
     done
-    cp -RL --parents "${files[@]}" "$root"
+    cp -RL --parents "${files[@]}" "$root" # Linux only
     printf 'root:x:0:0::/:/usr/bin/bash\ntrimtab:x:65532:65532::/var/lib/trimtab:/usr/bin/bash\n' >"$root/etc/passwd"
     printf 'root:x:0:\ntrimtab:x:65532:\n' >"$root/etc/group"
     printf 'hosts: files dns\n' >"$root/etc/nsswitch.conf"

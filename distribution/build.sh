@@ -1,8 +1,9 @@
 # shellcheck shell=bash disable=SC2154
-# Builds what has changed in a checkout. Needs the variables of ./trimtab, launch.sh and caches.sh.
+# Builds what has changed in a checkout. Needs the variables of ./trimtab, launch.sh, caches.sh and progress.sh.
 
 built=$home/target/built
 cli_built=$home/target/cli-built
+test_cache_mark=${server_jar%.jar}.aot-for-tests
 
 # Whether a source or a resource below the folders $2... is newer than the build that left the mark $1. A folder is newer when a file is deleted.
 stale() {
@@ -23,14 +24,22 @@ with_build_lock() {
     ) 9>"$home/target/.building"
 }
 
+# Prints one line for each module in Maven's output, and the lines of the portal's build.
+print_modules() {
+    local line module='^\[INFO\] Building Trimtab: (.*) [0-9][^ ]* *(\[.*\])?$'
+    while IFS= read -r line; do
+        [[ ! $line =~ $module ]] || printf 'building %s %s\n' "${BASH_REMATCH[2]}" "${BASH_REMATCH[1]}"
+        [[ $line != 'portal: '* ]] || printf '%s\n' "$line"
+    done
+}
+
 # Runs Maven with the arguments $2..., and leaves the mark $1; quiet but for one line a module, the whole log in target/build.log.
 compile() {
     local mark=$1 log=$home/target/build.log status=0
     shift
     touch "$home/target/building" # before the build: what is edited meanwhile is newer
-    [ -d "${HOME:-}/.m2/repository" ] || printf 'The first build downloads its libraries and takes a few minutes.\n' >&2
-    (cd "$home" && ./mvnw -B -ntp -T 1C -DskipTests "$@" package) </dev/null 2>&1 \
-        | tee "$log" | sed -n -u -e 's/^\[INFO\] Building Trimtab: \(.*\) [0-9][^ ]* *\(\[.*\]\)\{0,1\}$/building \2 \1/p' -e '/^portal: /p' >&2 || status=$?
+    [ -e "$cli_jar" ] || printf 'The first build downloads its libraries, and takes up to eight minutes on two cores.\n' >&2
+    (cd "$home" && ./mvnw -B -ntp -T 1C -DskipTests "$@" package) </dev/null 2>&1 | tee "$log" | print_modules >&2 || status=$?
     if [ "$status" -ne 0 ]; then
         grep -m 40 -E '^\[ERROR\]|^\[WARNING\] .*\.java' "$log" >&2 || tail -n 20 "$log" >&2
         fail "the build failed; the whole log is in $log"
@@ -43,14 +52,14 @@ compile_if_stale() { ! stale "$1" . || compile "$@"; }
 
 # Builds every module.
 build() {
-    ! stale "$built" . || with_build_lock compile_if_stale "$built" || exit
+    ! stale "$built" . || with_progress 'echo building' with_build_lock compile_if_stale "$built" || exit
     refresh_cli_cache
 }
 
 # Builds the module $1 and those that it depends on.
 build_module() {
     local mark=$home/target/built-${1//\//-}
-    ! stale "$built" . || with_build_lock compile_if_stale "$mark" -pl "$1" -am || exit
+    ! stale "$built" . || with_progress 'echo building' with_build_lock compile_if_stale "$mark" -pl "$1" -am || exit
 }
 
 # Builds what the client commands need, which is none of the server's modules, only their fragments of the API.
@@ -58,7 +67,7 @@ build_cli() {
     local sources=(cli client/src connections contract documents pom.xml api-gen/src/main/resources/openapi) folder
     for folder in "$home"/server/features/*/cli "$home"/server/{api,app,features/*}/src/main/openapi; do sources+=("${folder#"$home"/}"); done
     if stale "$built" "${sources[@]}" && stale "$cli_built" "${sources[@]}"; then
-        with_build_lock compile "$cli_built" -pl cli -am || exit
+        with_progress 'echo building' with_build_lock compile "$cli_built" -pl cli -am || exit
     fi
     refresh_cli_cache
 }
@@ -69,10 +78,22 @@ refresh_cli_cache() {
     cache_cli >"$log" 2>&1 || printf 'trimtab: commands start slowly, the reason is in %s\n' "$log" >&2
 }
 
-# Making this cache takes longer than what the next start saves, so only "trimtab build", the integration tests and the bench do it.
+# Making this cache takes longer than what the next start saves, so only "trimtab build" and the bench do it.
 refresh_server_cache() {
-    local log=$home/target/cache-server.log
-    ! has_cache "$server_jar" "$cli_jar" || return 0
+    [ -e "$test_cache_mark" ] || ! has_cache "$server_jar" "$cli_jar" || return 0
     printf 'preparing quick starts\n' >&2
-    cache_server >"$log" 2>&1 </dev/null || printf 'trimtab: the server starts slowly, the reason is in %s\n' "$log" >&2
+    with_progress 'echo preparing quick starts' make_server_cache
+    rm -f "$test_cache_mark"
+}
+
+# The integration tests use no method profiles, so a few stages of the demo are enough to train their cache.
+refresh_test_cache() {
+    ! has_cache "$server_jar" "$cli_jar" || return 0
+    touch "$test_cache_mark"
+    TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $quick_compiler" make_server_cache --stage change --stage device --stage service
+}
+
+make_server_cache() {
+    local log=$home/target/cache-server.log
+    cache_server "$@" >"$log" 2>&1 </dev/null || printf 'trimtab: the server starts slowly, the reason is in %s\n' "$log" >&2
 }

@@ -16,7 +16,7 @@ cache_cli() (
 )
 
 # Runs the demo and then a load of Sets and Gets, and has the JVM of its server record classes and method profiles (JEP 515). With this
-# cache a start takes half as long, and the first requests are faster.
+# cache a start takes half as long, and the first requests are faster. With options $@ for the demo, there is no load.
 cache_server() (
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT
@@ -24,8 +24,9 @@ cache_server() (
     rm -f "${server_jar%.jar}.aot"
     loaded=-XX:AOTConfiguration=$folder/loaded
     choose demo
+    [ $# -gt 0 ] || options+=(-Dtrimtab.demo.training=true)
     TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:AOTMode=record $loaded" \
-        "$java" "${options[@]}" -XX:TieredStopAtLevel=1 -Dtrimtab.demo.training=true -jar "$demo_jar" --launcher "$launcher" --check ||
+        "$java" "${options[@]}" -XX:TieredStopAtLevel=1 -jar "$demo_jar" --launcher "$launcher" --check "$@" ||
         true # what the server has loaded until then is still of use
     choose up
     (exec_java "${portable[@]}" -XX:AOTMode=create "$loaded" -XX:AOTCache="$folder/cache" -cp "$server_jar:$cli_jar") &&

@@ -25,6 +25,9 @@ fi
 
 [[ $cli_jar != *:* ]] || fail "Java cannot run from a folder with a colon in its path: ${cli_jar%/*}"
 
+# Options of Java for a short or light load, where the optimising compiler costs more than it saves.
+quick_compiler='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining'
+
 # Whether the cache of jar $1 is there, and no older than any jar that it was made of; $2... are further ones.
 # The JVM does not check that: it would run the old classes.
 has_cache() {
@@ -84,6 +87,7 @@ exec_java() {
 launch() {
     [ "${1:-help}" != help ] || set -- "${@:2}" --help
     choose "$@"
+    [ "$program" != "$demo_jar" ] || export TRIMTAB_JAVA_OPTIONS="$quick_compiler ${TRIMTAB_JAVA_OPTIONS:-}" # for its servers too
     if [ -z "$program" ]; then
         ! has_cache "$cli_jar" || options+=("-XX:AOTCache=${cli_jar%.jar}.aot")
         options+=(-Xlog:disable)

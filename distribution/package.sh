@@ -21,10 +21,9 @@ copy_program() (
     cp "${libraries[@]}" "$2/lib"
 )
 
-# Makes the runtime, the jars and their caches in folder $1.
-stage_programs() (
-    root=$1
-    log=$home/target/package.log
+# Puts the runtime, the jars and the start script into folder $1.
+stage_programs() {
+    local root=$1 log=$home/target/package.log jar
     mkdir -p "$root/bin" "$root/app/lib"
     printf 'linking the Java runtime\n' >&2
     "$JAVA_HOME/bin/jlink" --add-modules "$runtime_modules" --no-header-files --no-man-pages --generate-cds-archive \
@@ -34,6 +33,12 @@ stage_programs() (
     done
     cp "$distribution/bin/trimtab" "$root/bin"
     cp "$distribution"/{launch.sh,layout.sh,server.options} "$root/app"
+}
+
+# Makes the caches of the programs in folder $1.
+stage_caches() (
+    root=$1
+    log=$home/target/package.log
     printf 'preparing quick starts\n' >&2
     # shellcheck source=/dev/null # from here on the variables name the copies
     . "$root/app/layout.sh"
@@ -50,6 +55,7 @@ stage() {
         [ -n "$(find "$distribution"/{bin,*.sh,server.options} "$JAVA_HOME/release" "$cli_jar" -newer "$mark" -print -quit)" ]; then
         rm -rf "$home/target/distribution"
         stage_programs "$staged"
+        stage_caches "$staged"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
     rm -rf "$staged"/{docs,yang,deploy,workflow,examples,app/manual}
@@ -62,11 +68,17 @@ stage() {
     chmod -R u+w,go-w,a+rX "$staged"
 }
 
-package() {
-    local archive=$home/target/$name.tar.gz owner=(--owner=0 --group=0)
+# pack FOLDER ARCHIVE [OPTION...]: the options are those of tar.
+pack() {
+    local owner=(--owner=0 --group=0)
     [[ $(tar --version) == *GNU* ]] || owner=(--uid 0 --gid 0)
+    tar -C "${1%/*}" "${owner[@]}" --numeric-owner "${@:3}" -cf "$2" "${1##*/}"
+}
+
+package() {
+    local archive=$home/target/$name.tar.gz
     stage
-    tar -C "${staged%/*}" "${owner[@]}" --numeric-owner -czf "$archive.new" "$name"
+    pack "$staged" "$archive.new" -z
     mv -f "$archive.new" "$archive"
     # shellcheck source=distribution/artifacts.sh
     . "$distribution/artifacts.sh"

@@ -2,7 +2,8 @@
 # Builds the manual as a site in the folder $1. A broken link, or a page that the navigation lacks, fails it and leaves no site.
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
-site=$(realpath -m "$1")
+site=${1%/}
+[[ $site = /* ]] || site=$PWD/$site
 "$home/test/tools/install.sh" --require mkdocs
 rm -rf "$site.new"
 mkdir -p "${site%/*}"

@@ -3,6 +3,7 @@
 #
 #   test/install/check.sh            the archive of `./trimtab package`, and `./trimtab install` from this checkout
 #   test/install/check.sh --clone    installs from a fresh clone of the last commit, which is deleted before the program runs
+#   test/install/check.sh --start ARCHIVE    only starts the server of an archive, which needs no caches
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 work=$(mktemp -d)
@@ -116,6 +117,18 @@ check_archive() {
     echo 'the archive works'
 }
 
+check_start() {
+    local password
+    tar -C "$work" -xf "$1"
+    ln -s "$work"/trimtab-*/bin/trimtab "$work/link"
+    cd "$work/user"
+    start_server "$work/link" TRIMTAB_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+    password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
+    expect 'logged in' "$work/link" login --server "$url" --user admin <<<"$password"
+    curl -fsS "$url/portal/" | grep '<script' >/dev/null || fail 'there is no portal'
+    echo 'the archive starts'
+}
+
 check_install() {
     local prefix="$work/pre fix"
     mkdir -p "$work/taken/bin"
@@ -146,5 +159,6 @@ version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
 case "$*" in
     '') check_archive; check_install ;;
     --clone) check_clone ;;
-    *) fail "the only option is --clone, not: $*" ;;
+    '--start '*) check_start "$2" ;;
+    *) fail "the options are --clone and --start ARCHIVE, not: $*" ;;
 esac

@@ -6,7 +6,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 unset THOROUGH
-(cd "$home" && cp -R --parents trimtab .ci test/runner distribution/{*.sh,server.options} "$work")
+(cd "$home" && tar -cf - trimtab .ci test/runner distribution/{*.sh,server.options}) | tar -xf -
 
 # stub PATH [COMMANDS]: a program that notes its call.
 stub() {
@@ -15,7 +15,7 @@ stub() {
     chmod +x "$1"
 }
 
-for program in portal/test/unit.sh test/{lint/{run,java},tools/{install.sh,conformance,references,yang-lint},install/{artifacts,without-loops}.sh} \
+for program in portal/test/unit.sh test/{lint/{run,java,portable},tools/{install.sh,conformance,yang-lint},install/{artifacts,without-loops}.sh} \
     test/{runner,install,examples,compatibility}/check.sh distribution/manual/build.sh; do
     stub "$program"
 done
@@ -25,6 +25,9 @@ done
     stub mvnw '[[ $* != *-Pformat* ]] || exit "${FORMAT:-0}"'
     stub bin/git 'echo "${COMMIT:-0}"'
     echo 'launch() { echo "trimtab $*" >>"$home/calls"; }; has_cache() { true; }' >>distribution/caches.sh
+    echo 'name=trimtab; stage_programs() { true; }; pack() { true; }' >distribution/package.sh
+    echo 'progress_seconds=${PROGRESS_SECONDS:-$progress_seconds}' >>distribution/progress.sh
+    stub test/tools/references '[ -z "${PROGRESS_SECONDS:-}" ] || until grep -q "running: references" output || [ $SECONDS -gt 300 ]; do sleep 1; done'
 }
 
 mkdir -p server/app/{src/test/java,target}
@@ -48,13 +51,13 @@ package dev.trimtab.fixtures.chart;
 import java.nio.file.*;
 import org.junit.jupiter.api.*;
 
-@Tag("integration") abstract class Apart {
+@Tag("rare") abstract class Apart {
     @Test void runs() throws Exception { Files.writeString(Path.of("../../calls"), "JUnit " + Path.of("").toAbsolutePath() + getClass() + "\n", StandardOpenOption.APPEND); }
 }
 class ClusterFaultsTest extends Apart {}
 class TutorialsTest extends Apart {}
 JAVA
-compile() { "$JAVA_HOME/bin/javac" -cp "$(<server/app/target/test-class-path)" -d "$1/target/test-classes" "$2"; }
+compile() { "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -cp "$(<server/app/target/test-class-path)" -d "$1/target/test-classes" "$2"; }
 compile server/app server/app/src/test/java/SampleTest.java
 compile test/conformance Apart.java
 cp server/app/target/test-class-path test/conformance/target
@@ -77,20 +80,25 @@ expect() {
 printed() { grep -qe "$1" output || fail "'$1' is not printed"; }
 
 # called COUNT PATTERN
-called() { [ "$(grep -ce "$2" calls)" -eq "$1" ] || fail "'$2' is not called $1 times"; }
+called() { [ "$(grep -cEe "$2" calls)" -eq "$1" ] || fail "'$2' is not called $1 times"; }
 
-checks() { grep -v '^mvnw.*package$\|^bin/git\|tools/conformance' calls | sort; }
+checks() { grep -vE '^mvnw.*package$|^bin/git|tools/conformance' calls | sort; }
 
 # The README's command builds once, and installs nothing.
 expect 0 '^4 passed, 0 failed, 0 skipped$' ./trimtab test
 called 1 '^mvnw'
-called 0 'lint\|install.sh'
+called 0 'lint|install.sh'
 called 1 '^trimtab demo --check'
 printed '^ok  *server/app .* 2 passed$'
 printed ' s  SampleTest$'
+printed 'takes up to'
 ! grep -q noise output || fail 'the output of a test is printed'
 expect 0 '^2 passed' ./trimtab test --quick
-called 0 '^mvnw\|demo'
+called 0 '^mvnw|demo'
+
+# A long check is not silent.
+expect 0 '^1 passed' PROGRESS_SECONDS=1 ./trimtab test references
+printed '0 tests done; running: references$'
 
 # Failures say how to repeat them.
 expect 1 '^3 passed, 1 failed' WRONG=1 ./trimtab test -Dseed=7
@@ -107,7 +115,7 @@ printed 'no such button'
 printed 'repeat it with: ./trimtab test browser$'
 
 # A module is built without the others. A missing program is a failure only in CI.
-touch -d '1 day ago' target/built
+touch -t 200001010000 target/built
 expect 0 '^3 passed, 0 failed, 1 skipped$' CI= ./trimtab test app
 called 1 '^mvnw .*-pl server/app -am'
 printed 'gnmic is not installed: test/tools/install.sh gnmic'
@@ -115,9 +123,14 @@ expect 1 '^3 passed, 1 failed' ./trimtab test server/app/
 mkdir -p .tools/stamps
 touch .tools/stamps/gnmic-1
 
+# A module that the usual run leaves out runs with all its tests.
+cp -R server/app test/models
+
 # CI builds once, runs nothing twice, and in all its turns together leaves nothing out.
 expect 0 ' 0 failed, 0 skipped$' ./trimtab test --all
 called 1 '^test/tools/install.sh .*gnmic'
+printed '^ok  *test/models .* 4 passed$'
+rm -r test/models
 all=$(checks)
 : >turns
 for commit in 0 1 2; do
@@ -126,7 +139,10 @@ for commit in 0 1 2; do
     called 1 '^mvnw.*package$'
     called 1 '^JUnit .*/conformance.*ClusterFaultsTest'
     [ -z "$(checks | uniq -d)" ] || fail 'a check runs twice'
-    checks >>turns
+    called 1 '^portal/test/browser.sh'
+    called 1 '^test/install/check.sh'
+    called 1 '^JUnit .*/conformance.*TutorialsTest'
+    checks | grep -vE 'browser.sh portal$|check.sh --start' >>turns
 done
 [ "$(sort -u turns)" = "$all" ] || fail 'the turns leave out a check'
 
@@ -140,7 +156,7 @@ expect 0 '^7 passed' ./trimtab test --thorough server
 called 1 '^test/tools/install.sh .*keycloak'
 expect 0 ' 0 failed' ./trimtab test --thorough portal install clone removal
 called 1 '^test/install/without-loops.sh'
-[ -z "$(comm -23 <(grep -v 'install.sh\|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
+[ -z "$(comm -23 <(grep -vE 'install.sh|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
 expect 1 ' 1 failed' ./trimtab test --thorough engine
 printed 'there is no such test'
 
@@ -152,7 +168,11 @@ expect 2 'exclude each other' ./trimtab test --quick --all
 expect 2 'takes the hash' ./trimtab test --all --turn soon
 expect 0 cluster-10 ./trimtab test --help
 
-# The real linter finds what it is there for.
+# The real linters find what they are there for.
+for line in 'declare -A a' 'realpath -m a' 'sed -n -u p' 'mv -fT a b' '[[ a = @(a|b) ]]'; do # Linux only
+    echo "$line" >script
+    expect 1 'need a newer Bash' "$home/test/lint/portable" script
+done
 mkdir -p bad/{src/main/java,target}
 cp server/app/target/test-class-path bad/target
 echo '@org.jspecify.annotations.NullMarked class Bad { String name() { "a".trim(); return null; } }' >bad/src/main/java/Bad.java

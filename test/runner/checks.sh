@@ -1,21 +1,24 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The checks that are no Java tests. Needs results.sh and modules.sh.
 
-checks=()
-declare -A check_about check_needs check_command
+checks=() check_about=() check_needs=() check_command=()
 
 # define_check NAME DESCRIPTION PROGRAM COMMAND: without the program, the check is skipped.
 define_check() {
     checks+=("$1")
-    check_about[$1]=$2
-    check_needs[$1]=${3:-bash}
-    check_command[$1]=$4
+    check_about+=("$2")
+    check_needs+=("${3:-bash}")
+    check_command+=("$4")
 }
 
-run_check() { check_with "${check_needs[$1]}" "$1" eval "${check_command[$1]}"; }
+run_check() {
+    local index
+    index=$(index_of "$1" "${checks[@]}") || fail "there is no check '$1'"
+    check_with "${check_needs[index]}" "$1" eval "${check_command[index]}"
+}
 
 define_check programs "installs other people's programs into .tools" '' install_programs
-define_check quick-starts "prepares the JVMs' caches" '' refresh_server_cache
+define_check quick-starts "prepares the JVMs' caches" '' refresh_test_cache
 define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
@@ -23,20 +26,23 @@ define_check browser 'the portal in a browser' .tools/bin/chromium portal/test/b
 journeys='journeys setup services open5gs' # each has its own server
 define_check browser-journeys 'the long journeys of "browser"' .tools/bin/chromium "portal/test/browser.sh $journeys"
 define_check browser-pages 'the rest of "browser"' .tools/bin/chromium "portal/test/browser.sh --except $journeys"
+define_check browser-short 'the part of "browser" that signs in, edits and commits' .tools/bin/chromium 'portal/test/browser.sh portal'
 define_check lint-java 'Error Prone and NullAway on the main sources' '' 'test/lint/java main'
 define_check lint-java-tests 'the same on the tests' '' 'test/lint/java test'
 define_check format 'Spotless, and the rules for dependencies' '' './mvnw -B -ntp -q -Pformat --fail-at-end validate'
 define_check lint-javascript 'ESLint and Prettier' node 'test/lint/run javascript'
 define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
+define_check lint-portable "the README's commands need only Bash 3.2 and BSD's tools" '' test/lint/portable
 define_check lint-python 'ruff and mypy' .tools/bin/ruff 'test/lint/run python'
 define_check lint-yang yanglint yanglint test/tools/yang-lint
 define_check runner 'this command itself' '' test/runner/check.sh
 define_check references 'the generated references are current' python3 'test/tools/references --check'
 define_check manual 'the links and the navigation of the manual' .tools/bin/mkdocs './trimtab manual'
-define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf test/compatibility/check.sh
+define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf 'short_lived test/compatibility/check.sh'
 define_check example-services 'the tests of the example services' '' test_example_services
 define_check example-adapter 'the example adapter, built outside the checkout' '' test/examples/check.sh
 define_check archive 'the archive and the installation' curl test/install/check.sh
+define_check archive-start 'the server starts from an archive without caches' curl check_archive_start
 define_check packages 'the image, the Debian package and the SBOM that "archive" has made' .tools/bin/umoci test/install/artifacts.sh
 define_check clone 'the installation from a fresh clone' git 'test/install/check.sh --clone'
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
@@ -45,11 +51,20 @@ define_check conformance-table 'docs/reference/conformance.md is what the last w
 programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod gnmic)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
-# Runs $@ without the JVM's optimising compiler, which costs more than it saves in a minute.
-short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining" "$@"; }
+# Runs $@ with the options of Java that make a short process cheaper.
+short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $(grep '^-' test/runner/short-lived.options | tr '\n' ' ')" "$@"; }
+
+check_archive_start() (
+    # shellcheck source=/dev/null # its variables stay in this subshell
+    . "$distribution/package.sh"
+    folder=$(mktemp -d)
+    trap 'rm -rf "$folder"' EXIT
+    umask 022
+    stage_programs "$folder/$name" && pack "$folder/$name" "$folder/archive.tar" && test/install/check.sh --start "$folder/archive.tar"
+)
 
 test_example_services() {
-    ./trimtab services test examples/services/camera-network && ./trimtab services test examples/services/edge-app
+    short_lived ./trimtab services test examples/services/camera-network && short_lived ./trimtab services test examples/services/edge-app
 }
 
 # What needs public models is skipped without them, and the table must stay the same: most machines do not have them.

@@ -17,13 +17,13 @@
 . "$home/test/runner/named.sh"
 
 test_usage() {
-    local name
+    local index
     cat <<'EOF'
 Usage: trimtab test [--quick | --all | --rest | --thorough] [NAME...] [-DPROPERTY=VALUE...]
 
 Runs the tests that need no other program, the demo and one kill of a server. The last line counts them.
   --quick      Leaves out the demo, the kill and other slow tests.
-  --all        Adds the linters, other people's programs, the browser, the packages, earlier
+  --all        Adds rare cases, the linters, other people's programs, the browser, the packages, earlier
                releases, and the kills and faults of servers and clusters.
   --rest       Runs only what --all adds, after a run without options.
   --turn HASH  With --all or --rest: of the slowest parts, runs those whose turn it is at this commit.
@@ -32,12 +32,12 @@ Runs the tests that need no other program, the demo and one kill of a server. Th
 
 A NAME runs just that: a module (server/core, or core), a class (SetTest), a method (SetTest#name), or a check:
 EOF
-    for name in "${checks[@]}"; do
-        printf '  %-18s %s\n' "$name" "${check_about[$name]}"
+    for index in "${!checks[@]}"; do
+        printf '  %-18s %s\n' "${checks[index]}" "${check_about[index]}"
     done
     printf '\nAfter --thorough, a NAME can also be one of its parts. Without a name, all of them run:\n'
-    for name in "${parts[@]}"; do
-        printf '  %-18s %s\n' "$name" "${part_about[$name]}"
+    for index in "${!parts[@]}"; do
+        printf '  %-18s %s\n' "${parts[index]}" "${part_about[index]}"
     done
 }
 
@@ -83,6 +83,25 @@ run_thorough() {
     fi
 }
 
+print_estimate() {
+    case $mode in
+        quick | usual) echo 'After the build, this takes up to 15 minutes on two slow cores.' ;;
+        all | rest) echo 'This takes one to two hours on two cores.' ;;
+        thorough) echo 'Each part takes up to 30 minutes on two cores.' ;;
+    esac
+}
+
+run_mode() {
+    case $mode in
+        quick) run_quick ;;
+        usual) run_usual ;;
+        all) run_usual; run_rest ;;
+        rest) run_rest ;;
+        thorough) run_thorough ;;
+        named) run_named "${names[@]}" ;;
+    esac
+}
+
 run_tests() {
     set +e # a failed check does not stop the others
     trap 'exit 130' INT
@@ -92,13 +111,7 @@ run_tests() {
     logs=target/test-logs/$mode
     rm -rf "$logs"
     mkdir -p "$logs"
-    case $mode in
-        quick) run_quick ;;
-        usual) run_usual ;;
-        all) run_usual; run_rest ;;
-        rest) run_rest ;;
-        thorough) run_thorough ;;
-        named) run_named "${names[@]}" ;;
-    esac
+    print_estimate
+    with_progress test_status run_mode
     summarize
 }

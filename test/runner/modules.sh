@@ -2,16 +2,16 @@
 # Runs the Java tests, each module in one JVM, on the class path that the build has noted. Needs results.sh.
 
 # Tag expressions of JUnit; docs/contributing/run-the-tests.md says what the tags mean.
-usual_tests='!(integration | corpora | thorough)'
+usual_tests='!(integration | rare | corpora | thorough)'
 quick_tests="!slow & $usual_tests"
-other_tests='(integration | corpora) & !thorough'
+other_tests='(integration | rare | corpora) & !thorough'
 any_tests='any() | none()'
 
 # The modules that have tests. The longest come first, so that the short ones fill the end of a run.
 modules() {
     local module
     for module in $({
-        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models} adapters/{lifecycle,sd-core}
+        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models,sequences} adapters/{lifecycle,sd-core}
         sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml
     } | awk '!seen[$0]++'); do
         [ ! -d "$module/src/test/java" ] || echo "$module"
@@ -44,10 +44,12 @@ test_module() {
     esac
     files=$(files_of "$name")
     : >"$files.tsv"
+    echo "$name" >"$files.running"
     (cd "$module" && exec "$java" "@$distribution/server.options" "@$home/test/runner/"{short-lived,jvm}.options "-Dtrimtab.home=$home" \
         "-Dtrimtab.corpora=$home/../shared/corpora" "-Dtrimtab.repeat=$repeat" "${tuning[@]}" "${java_options[@]}" \
         -cp "$PWD/target/test-classes:$PWD/target/classes:$(<target/test-class-path)" \
         dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}") </dev/null 2>"$files.log"
+    rm "$files.running"
     if ! grep -qx end "$files.tsv"; then
         printf 'failed\t%s\n' "$name" >>"$files.tsv"
         report_failure "$name: its JVM ended before its tests, and the rest of them did not run" "$files.log" "$module"
@@ -57,6 +59,13 @@ test_module() {
     counts=${counts/, 0 failed/}
     report "$outcome" "$name" $((SECONDS - begun)) "${counts/, 0 skipped/}"
     [ "$outcome" = ok ]
+}
+
+# test_with_option OPTION NAME MODULE TAGS [PATTERN...]: the same with one more option of Java.
+test_with_option() {
+    local all=("${java_options[@]}" "$1") repeat="$repeat $1"
+    local java_options=("${all[@]}")
+    test_module "${@:2}"
 }
 
 # Fails if the results of the JVMs whose names begin with $1 have no test: a name is misspelt, or a pattern is outdated.

@@ -1,9 +1,21 @@
 # shellcheck shell=bash disable=SC2154
 # `./trimtab test NAME...`. Needs the other files of this folder.
 
-is_part() { [[ $mode = thorough && ${part_about[$1]:-} ]]; }
+# Prints the position of $1 among $2..., or fails. Bash 3.2 has no associative arrays.
+index_of() {
+    local index=0 word
+    for word in "${@:2}"; do
+        [ "$word" != "$1" ] || { echo "$index"; return; }
+        index=$((index + 1))
+    done
+    return 1
+}
 
-is_check() { [[ ${check_about[$1]:-} ]]; }
+is_one_of() { index_of "$@" >/dev/null; }
+
+is_part() { [ "$mode" = thorough ] && is_one_of "$1" "${parts[@]}"; }
+
+is_check() { is_one_of "$1" "${checks[@]}"; }
 
 is_class() { [[ $1 =~ ^([a-z0-9]+\.)*[A-Z][A-Za-z0-9_]*Test(#[A-Za-z0-9_]+)?$ ]]; }
 
@@ -52,16 +64,19 @@ run_module_or_class() {
 }
 
 run_named() {
-    local name needs_programs=""
+    local name index needs_programs=""
     for name in "$@"; do
-        ! is_part "$name" || { needs_programs=yes; [ -z "${part_programs[$name]}" ] || programs+=("${part_programs[$name]}"); }
+        is_part "$name" || continue
+        needs_programs=yes
+        index=$(index_of "$name" "${parts[@]}")
+        [ -z "${part_programs[index]}" ] || programs+=("${part_programs[index]}")
     done
     [ -z "$needs_programs" ] || prepare_integration
     for name in "$@"; do
         if is_part "$name"; then
             run_part "$name"
         elif is_check "$name"; then
-            [[ $name = @(format|programs|manual|lint-javascript|lint-shell|lint-python) ]] || build
+            is_one_of "$name" format programs manual lint-{javascript,shell,portable,python} || build
             run_check "$name"
         else
             run_module_or_class "$name"

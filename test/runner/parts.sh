@@ -1,14 +1,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The parts of `./trimtab test --thorough`. Each has to end within 30 minutes on two processors, with the build: split one that grows.
 
-parts=()
-declare -A part_about part_programs
+parts=() part_about=() part_programs=()
 
 # define_part NAME DESCRIPTION [PROGRAM]: the program is installed beside the usual ones.
 define_part() {
     parts+=("$1")
-    part_about[$1]=$2
-    part_programs[$1]=${3:-}
+    part_about+=("$2")
+    part_programs+=("${3:-}")
 }
 
 define_part engine 'the model engine'
@@ -42,12 +41,6 @@ part_of() {
     esac
 }
 
-# test_with_seed SEED NAME MODULE TAGS [PATTERN...]
-test_with_seed() {
-    local java_options=("${java_options[@]}" "-Dtrimtab.faults.seed=$1") repeat="$repeat -Dtrimtab.faults.seed=$1"
-    test_module "${@:2}"
-}
-
 run_part() {
     local part=$1 module patterns=()
     case $part in
@@ -55,7 +48,7 @@ run_part() {
         product) patterns=('!dev.trimtab.fixtures.netbox.*') ;;
         clients) patterns=("${fault_tests[@]/#/!}" '!ClusterFaultsTest') ;;
         faults) enqueue test_module faults test/conformance "$any_tests" "${fault_tests[@]}" ;;
-        cluster-*) enqueue test_with_seed "${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;
+        cluster-*) enqueue test_with_option "-Dtrimtab.faults.seed=${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;
         portal) enqueue_checks browser-pages browser-journeys portal "${java_lint_checks[@]}" "${lint_checks[@]}" ;;
         install) enqueue check_packages; enqueue_checks demo "${product_checks[@]}" ;;
         clone) enqueue_checks clone ;;

@@ -18,9 +18,12 @@ report_failure() {
 
 # Runs the command $2... as the check with the name $1.
 check() {
-    local name=$1 files begun=$SECONDS
+    local name=$1 files begun=$SECONDS status=0
     files=$(files_of "$name")
-    if ("${@:2}") </dev/null >"$files.log" 2>&1; then
+    echo "$name" >"$files.running"
+    ("${@:2}") </dev/null >"$files.log" 2>&1 || status=$?
+    rm "$files.running"
+    if [ "$status" -eq 0 ]; then
         printf 'passed\t%s\n' "$name" >"$files.tsv"
         report ok "$name" $((SECONDS - begun))
     else
@@ -44,6 +47,14 @@ check_with() {
 # Counts the results in the files $@, and fails if one is a failure.
 count() {
     awk -F '\t' '{ n[$1]++ } END { printf "%d passed, %d failed, %d skipped\n", n["passed"], n["failed"], n["skipped"]; exit (n["failed"] > 0) }' "$@"
+}
+
+# Prints how many tests are done, and what runs now.
+test_status() {
+    local running
+    running=$(cat "$logs"/*.running 2>/dev/null | paste -s -d ';' -)
+    running=${running//;/; }
+    printf '%d tests done; running: %s\n' "$(cat "$logs"/*.tsv 2>/dev/null | grep -cE '^(passed|failed|skipped)')" "${running:-the build}"
 }
 
 # Prints the lines of the standard input below the title $1, if there are any.

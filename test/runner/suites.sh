@@ -2,8 +2,11 @@
 # What each mode of `./trimtab test` runs, and in which order. Needs the other files of this folder.
 
 java_lint_checks=(lint-java lint-java-tests)
-lint_checks=(format lint-javascript lint-shell lint-python lint-yang runner)
+lint_checks=(format lint-javascript lint-shell lint-portable lint-python lint-yang runner)
 product_checks=(releases cluster-demo manual references example-services)
+
+# Generated inputs, the rules of the code's structure, earlier releases and the bench. Only --all and --rest run these modules.
+rest_modules=(test/{models,sequences,architecture,compatibility,bench})
 
 enqueue_checks() {
     local name
@@ -13,19 +16,19 @@ enqueue_checks() {
 }
 
 run_at_low_priority() (
-    renice -n 19 -p "$BASHPID" >/dev/null
+    renice -n 19 -p "$(exec sh -c 'echo "$PPID"')" >/dev/null # this subshell
     run_check "$1"
 )
 
 check_packages() { run_check archive && run_check packages; }
 
-# The tests of every module with the tags $1, and the checks $2....
+# The tests of the other modules with the tags $1, and the checks $2....
 run_modules() {
     local module
     build
     enqueue_checks "${@:2}"
     for module in $(modules); do
-        enqueue test_module "$module" "$module" "$1"
+        is_one_of "$module" "${rest_modules[@]}" || enqueue test_module "$module" "$module" "$1"
     done
     run_queue
 }
@@ -40,7 +43,8 @@ prepare_integration() {
     run_queue
 }
 
-# The slowest parts take turns in CI, by the commit's hash. The kills and the cluster's faults run in every turn.
+# The slowest parts take turns in CI, by the commit's hash. Every turn has a journey in the browser, the archive's start, a tutorial,
+# the kills and the cluster's faults.
 turns=3
 slow_clients=(ClusterInstallTest GeneratedClientsTest GreedyUsersTest SchemathesisTest TutorialsTest)
 chart='dev.trimtab.fixtures.chart.*'
@@ -54,20 +58,30 @@ has_turn() {
 
 # What --all adds to the usual run.
 run_rest() {
-    local module name apart
+    local module name apart tagged
     prepare_integration
     ! has_turn 1 "the browser's pages" || enqueue_checks browser-pages
     if has_turn 2 "the packaging and the browser's journeys"; then
         enqueue check_packages
         enqueue_checks browser-journeys
+    else
+        enqueue_checks archive-start
     fi
+    [ "$turn" != 3 ] || enqueue_checks browser-short
     if has_turn 3 'the chart and the slowest clients'; then
         enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
         enqueue test_module chart test/fixtures "$other_tests" "$chart"
+    else
+        enqueue test_with_option -Dtrimtab.tutorial=network-device 'one tutorial' test/conformance "$other_tests" TutorialsTest
     fi
     apart=(ClusterFaultsTest "${slow_clients[@]}" "$chart")
-    for module in $(modules_with '@Needs|@Tag\("(integration|corpora)"\)'); do
-        enqueue test_module "$module, integration" "$module" "$other_tests" "${apart[@]/#/!}"
+    tagged=$(modules_with '@Needs|@Tag\("(integration|rare|corpora)"\)')
+    for module in $(modules); do
+        if is_one_of "$module" "${rest_modules[@]}"; then
+            enqueue test_module "$module" "$module" '!thorough'
+        elif grep -qx "$module" <<<"$tagged"; then
+            enqueue test_module "$module, integration" "$module" "$other_tests" "${apart[@]/#/!}"
+        fi
     done
     enqueue_checks "${lint_checks[@]}" "${product_checks[@]}"
     run_queue

@@ -12,6 +12,7 @@
 # TRIMTAB_TOOLS        folder to install into; default .tools/ of the checkout
 # TRIMTAB_TOOLS_CACHE  folder of built programs; default ~/.cache/trimtab/tools
 set -uo pipefail
+[ "${BASH_VERSINFO[0]}" -ge 5 ] || set +u # older ones take an empty array for an unset variable
 
 GNMIC=0.45.0
 OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/access/src/main/rego/build.sh gives other bytes
@@ -46,9 +47,11 @@ TESTTOOL=10.0.2    # OpenDaylight's NETCONF server
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
+absolute() { if [[ $1 = /* ]]; then echo "$1"; else echo "$PWD/$1"; fi; }
+
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-tools=$(realpath -m "${TRIMTAB_TOOLS:-$here/../../.tools}")
-cache=$(realpath -m "${TRIMTAB_TOOLS_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/trimtab/tools}")
+tools=$(absolute "${TRIMTAB_TOOLS:-${here%/test/tools}/.tools}")
+cache=$(absolute "${TRIMTAB_TOOLS_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/trimtab/tools}")
 log=$tools/install.log
 work=
 
@@ -68,7 +71,7 @@ cached() {
         "$3" "$work/$name" && mv -f "$work/$name" "$kept.$$" && mv -f "$kept.$$" "$kept" ||
             { cannot "$name" "its build failed, see $log"; return 1; }
     fi
-    cp -f "$kept" "$tools/bin/$name.$$" && mv -fT "$tools/bin/$name.$$" "$tools/bin/$name"
+    cp -f "$kept" "$tools/bin/$name.$$" && mv -f "$tools/bin/$name.$$" "$tools/bin/$name"
 }
 
 build_gnmic() { GNMIC_VERSION=$GNMIC logged "$here/build-gnmic.sh" "$1"; }
@@ -100,7 +103,7 @@ pip_install() {
     # Made beside and moved into place: writing to the name itself would follow a link that is there, into the machine's own Python.
     printf '#!/bin/sh\nexec "%s/venv/bin/python" "$@"\n' "$tools" > "$work/python"
     chmod +x "$work/python"
-    mv -fT "$work/python" "$tools/bin/python"
+    mv -f "$work/python" "$tools/bin/python"
 }
 install_pygnmi() { pip_install pygnmi "pygnmi==$PYGNMI" && runs pygnmi "$tools/bin/python" -c 'import pygnmi.client'; }
 install_aiosmtpd() {
@@ -144,7 +147,7 @@ maven_copy() {
   </plugin></plugins></build>
 </project>
 POM
-    mapfile -t locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
+    read -r -d '' -a locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
     (cd "$work" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" \
         logged "$here/../../mvnw" -B -ntp "${locking[@]}" "dependency:$goal" ${dependencies:+-DincludeScope=runtime -Dmdep.prependGroupId=true} "-DoutputDirectory=$folder") ||
         cannot "$name" "Maven did not get ${*:4}, see $log"
@@ -267,7 +270,7 @@ install_prometheus() {
     printf '#!/bin/sh\nexec "%s/bubblewrap/bin/bwrap" --dev-bind / / --ro-bind "%s/usr/share" /usr/share "%s/usr/bin/prometheus-alertmanager" "$@"\n' \
         "$tools/prometheus" "$tools/prometheus" "$tools/prometheus" > "$work/alertmanager"
     chmod +x "$work/alertmanager"
-    mv -fT "$work/alertmanager" "$tools/bin/prometheus-alertmanager"
+    mv -f "$work/alertmanager" "$tools/bin/prometheus-alertmanager"
     runs prometheus "$tools/bin/prometheus" --version && runs prometheus "$tools/bin/prometheus-alertmanager" --version
 }
 
@@ -311,7 +314,7 @@ install_osmo-auc-gen() {
     printf '#!/bin/sh\nLD_LIBRARY_PATH="%s" exec "%s/usr/bin/osmo-auc-gen" "$@"\n' \
         "$tools/osmocore/usr/lib/$(uname -m)-linux-gnu" "$tools/osmocore" > "$work/osmo-auc-gen"
     chmod +x "$work/osmo-auc-gen"
-    mv -fT "$work/osmo-auc-gen" "$tools/bin/osmo-auc-gen"
+    mv -f "$work/osmo-auc-gen" "$tools/bin/osmo-auc-gen"
     runs osmo-auc-gen "$tools/bin/osmo-auc-gen" -3 -a MILENAGE -k 00000000000000000000000000000000 -o 00000000000000000000000000000000
 }
 

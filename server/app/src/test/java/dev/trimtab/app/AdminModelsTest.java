@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole server in this process, on a Raft log on disk: models that are added and removed through its admin service. */
 @SuppressWarnings("deprecation") // the service is deprecated
+@Tag("rare")
 class AdminModelsTest {
     private static final AddModelRequest LAMP = AddModelRequest.newBuilder()
             .setName("lamp")

@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole server in this process, on a Raft log on disk, asked through its admin service. */
 @SuppressWarnings("deprecation") // the service is deprecated
+@Tag("rare")
 class AdminServiceTest {
     @TempDir
     private Path folder;

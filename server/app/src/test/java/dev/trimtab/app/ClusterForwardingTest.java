@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower answers as the leader does, for the client that really sent the request. */
-@Tag("slow")
+@Tag("rare")
 class ClusterForwardingTest {
     @TempDir
     private Path folder;

@@ -24,10 +24,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of a single node change while it serves. */
+@Tag("rare")
 class KeyRotationTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String KEYS = "/api/v1/keys";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Confirmed commits over REST, and what of them and of master arbitration outlasts a leader. */
-@Tag("slow")
+@Tag("rare")
 class PendingCommitsTest {
     private static final String PENDING = "/api/v1/pending-commits";
     private static final String GOLD = "/aether/v2.1.x/acme/traffic-class/gold";

@@ -17,10 +17,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to files of the plugin folder while the server runs. */
+@Tag("rare")
 class PluginFolderTest {
     private static final String LAMP = "/api/v1/models/lamp/1.0.0";
     private static final String WATTS = "/lamp/v1.0.x/hall/watts";

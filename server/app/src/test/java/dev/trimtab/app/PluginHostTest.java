@@ -17,10 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A model whose code runs in a process of its own: its death, its return, and those who are not who they should be. */
+@Tag("rare")
 class PluginHostTest {
     private static final String LAMP = "/api/v1/models/lamp/1.0.0";
     private static final String WATTS = "/lamp/v1.0.x/hall/watts";

@@ -26,10 +26,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup is taken, the history goes on and is lost, and the backup is restored. */
+@Tag("rare")
 class RestoredHistoryTest {
     private static final String TARGETS = "/system/v1.0.x/system/system/targets/target/";
     private static final String PRICE = "/aether/v2.1.x/acme/traffic-class/video/pdb";

@@ -83,9 +83,11 @@ class TutorialsTest {
                 .orElseThrow(() -> new AssertionError("the demo printed: " + printed));
     }
 
+    /** All pages, or the one that {@code -Dtrimtab.tutorial=NAME} names. */
     static List<Path> pages() throws IOException {
+        String ending = System.getProperty("trimtab.tutorial", "") + ".md";
         try (Stream<Path> files = Files.list(Program.HOME.resolve("docs/tutorials"))) {
-            return files.filter(file -> file.toString().endsWith(".md"))
+            return files.filter(file -> file.toString().endsWith(ending))
                     .sorted()
                     .toList();
         }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** A change costs what it touches, not what the list holds: the same in a list a hundred times as long. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("rare")
 class CostTest {
     private static final int SMALL = 1_000;
     private static final int LARGE = 100_000;

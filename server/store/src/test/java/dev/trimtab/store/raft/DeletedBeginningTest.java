@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Configurations on a log on disk whose beginning is deleted: only checkpoints have it. */
-@Tag("slow") // Atomix waits 10 s until a snapshot is complete
+@Tag("rare") // Atomix waits 10 s until a snapshot is complete
 class DeletedBeginningTest {
     private static final TargetId SHOP = new TargetId("shop");
 

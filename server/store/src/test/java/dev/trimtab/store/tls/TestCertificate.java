@@ -1,7 +1,5 @@
 package dev.trimtab.store.tls;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +32,7 @@ public record TestCertificate(Path certificate, Path key) {
 
     /** Valid for two days from {@code start}, which is as keytool writes it. */
     public static TestCertificate make(Path folder, String name, String subject, String start) throws Exception {
-        Path store = folder.resolve(name + ".p12");
+        Path store = folder.resolve(name + ".jks");
         keytool(
                 store,
                 "-genkeypair",
@@ -55,26 +53,20 @@ public record TestCertificate(Path certificate, Path key) {
         return exported(folder, name, store);
     }
 
-    private static void keytool(Path store, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC")); // it runs for less than a second
-        for (String setting : List.of("keyPbeIterationCount", "certPbeIterationCount", "macIterationCount")) {
-            command.add("-J-Dkeystore.pkcs12." + setting + "=1"); // the password protects nothing
-        }
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString(), "-storepass", PASSWORD));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        assertThat(process.waitFor()).isZero();
+    /** Runs keytool in this JVM, since a process would take a second. With {@code -debug}, a failure is an exception and no exit. */
+    private static synchronized void keytool(Path store, String... arguments) throws Exception {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("-debug", "-storetype", "JKS", "-keystore", store.toString()));
+        all.addAll(List.of("-storepass", PASSWORD, "-keypass", PASSWORD));
+        Class.forName("sun.security.tools.keytool.Main")
+                .getMethod("main", String[].class)
+                .invoke(null, (Object) all.toArray(String[]::new));
     }
 
     /** Puts a new certificate for the same key into the file of this one. */
     public void renew(String subject) throws Exception {
         String name = certificate.getFileName().toString().replace(".crt", "");
-        Path store = certificate.resolveSibling(name + ".p12");
+        Path store = certificate.resolveSibling(name + ".jks");
         keytool(store, "-selfcert", "-alias", name, "-dname", subject, "-validity", "2");
         byte[] renewed = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray())
                 .getCertificate(name)
