@@ -24,9 +24,11 @@ tables:
   ce-actions: {permit: accept, deny: drop}
 
 rules:
-  # The port must exist. The provider's router is the first host of the link, and the customer's the second.
+  # The port must exist, and the offer's label must list it: ports=pe1:eth1,pe2:eth4.
+  # The provider's router is the first host of the link, and the customer's the second.
   - name: subinterface
     for-each: endpoint
+    offered: {ports: ["{pe}", "{pe-port}"]}
     target: pe
     target-name: "{pe}"
     path: /interfaces/interface[name={pe-port}]/subinterfaces/subinterface[index={vlan}]

@@ -72,7 +72,7 @@ async function offers(me: { features?: string[]; refusedSettings?: string[] }): 
       ...found.map(page => `search ${page.query?.path ?? page.link}`),
       ...extensionRoutes.filter((_, index) => matches[index]).map(route => `route ${route.path}`),
       ...extensions.flatMap(({ targetViews = [], importers = [] }) => [...targetViews, ...importers].map(view => `view ${view.name}`)),
-      ...(['start', 'figure', 'node-values', 'field', 'transaction'] as const).flatMap(slot =>
+      ...(['start', 'figure', 'node-values', 'field', 'transaction', 'commit'] as const).flatMap(slot =>
         cardsOf(extensions, slot, '/system/telemetry/dial/query').map(() => `card ${slot}`),
       ),
       ...attention.waiting.value()!.items.map(item => `waiting ${item.link.join('/')}`),
@@ -104,7 +104,16 @@ const OWN: Record<string, string[]> = {
   ],
   gitops: ['menu Git', 'search /git', 'search /system/git', 'route git'],
   loops: ['menu Loops', 'search /loops', 'search /system/loops', 'route loops', 'route loops/:name', 'waiting /loops/tuner'],
-  rollouts: ['route targets/:target/rollouts', 'route targets/:target/rollouts/:id', 'view Rollouts', 'card start'],
+  rollouts: [
+    'menu Rollouts',
+    'route rollouts',
+    'route rollouts/:id',
+    'route targets/:target/rollouts',
+    'route targets/:target/rollouts/:id',
+    'view Rollouts',
+    'card start',
+    'card commit',
+  ],
   services: [
     'menu Services',
     'search /services',
@@ -153,7 +162,7 @@ it('takes a server that names no features to have all', async () => {
 
 it('sorts the entries of features into the menu', async () => {
   const order =
-    'Start, Targets, Ask, Compliance, Services, Workflows, Approvals, Loops, History, People, Roles, Audit, Models, Credentials, Dials, Alarm rules, Alarm routes, Git, Plugin hosts, Nodes, Backup and settings';
+    'Start, Targets, Ask, Compliance, Services, Rollouts, Workflows, Approvals, Loops, History, People, Roles, Audit, Models, Credentials, Dials, Alarm rules, Alarm routes, Git, Plugin hosts, Nodes, Backup and settings';
 
   const menu = (await offers({})).filter(one => one.startsWith('menu ')).map(one => one.replace('menu ', ''));
 

@@ -229,6 +229,7 @@ it('shows a dial, with a preview of its query, in 8 clicks', async test => {
   await addEnterprise();
   const journey = new Journey();
   const page = await journey.signIn();
+  await page.getByRole('heading', { name: 'This server' }).click();
   await menu(page, 'Dials');
   await follow(page, 'Show a measurement');
   await begin(page, 'Measurement', 'slice up');

@@ -32,6 +32,7 @@ const PAGES = {
   [`history?target=acme&path=${SLICE}`]: undefined,
   'history/2?undo=true': undefined,
   services: undefined,
+  rollouts: undefined,
   workflows: undefined,
   loops: undefined,
   people: undefined,

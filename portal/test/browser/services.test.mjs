@@ -171,6 +171,28 @@ it('says why somebody without rights on the routers has nothing to pick', async 
   await page.getByText('ask an administrator for a role').waitFor();
 });
 
+it('lets a tenant pick the ports that the offer lists', async () => {
+  const { template } = await portal.request('GET', `${SYSTEM}/services/service/vpn`);
+  await portal.request('PUT', `${SYSTEM}/targets/target/globex-vpn/label/ports`, { value: 'r1:ge-1, r2:xe-2:1' });
+  await portal.request('PATCH', `${SYSTEM}/services/service/vpn`, {
+    template: `${template}    offered: {ports: ["{router}", "{port}"]}\n`,
+  });
+  const page = await asOperator('gina', ['operator@globex']);
+  await page.getByRole('button', { name: 'Order VPN' }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('red');
+  await addEntry(page, 'endpoint', async dialog => {
+    await dialog.getByLabel('ID', { exact: true }).fill('hq');
+    await dialog.getByRole('combobox', { name: 'Router' }).click();
+    await page.getByRole('option', { name: 'r1' }).click();
+    await dialog.getByRole('combobox', { name: 'Port' }).click();
+    await page.getByRole('option', { name: 'ge-1' }).waitFor();
+    assert.equal(await page.getByRole('option', { name: 'xe-2' }).count(), 0);
+    await page.getByRole('option', { name: 'ge-1' }).click();
+  });
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+});
+
 it('orders, edits, suspends, resumes and deletes an instance', async () => {
   await define();
   await offer();

@@ -1,5 +1,5 @@
 targets:
-  acme-l3vpn: {model: l3vpn, version: 1.0.0, labels: {enterprise: acme}}
+  acme-l3vpn: {model: l3vpn, version: 1.0.0, labels: {enterprise: acme, ports: "pe1:eth1"}}
   pe1:
     model: openconfig
     version: 1.0.0

@@ -1,6 +1,6 @@
 # The filter keeps its order on both routers, and the VRF has the AS of the default instance. The route target does not depend on that.
 targets:
-  acme-l3vpn: {model: l3vpn, version: 1.0.0, labels: {enterprise: acme}}
+  acme-l3vpn: {model: l3vpn, version: 1.0.0, labels: {enterprise: acme, ports: "pe1:eth1"}}
   ce1: {model: ietf, version: 1.0.0}
   pe1:
     model: openconfig

@@ -66,6 +66,11 @@ export class Targets {
     }
   }
 
+  /** All that match, without their details. */
+  async selectAll(query: QueryOf<'/api/v1/targets', 'get'>): Promise<Target[]> {
+    return (await this.http.get(url('/api/v1/targets'), query)).targets;
+  }
+
   /** All that the caller may read, the server itself too. */
   async list(signal?: AbortSignal): Promise<Target[]> {
     return (await this.http.get(url('/api/v1/targets'), {}, signal)).targets;

@@ -1,5 +1,5 @@
 import { Component, computed, effect, inject, linkedSignal, resource } from '@angular/core';
-import { RouterLink, RouterLinkActive } from '@angular/router';
+import { IsActiveMatchOptions, RouterLink, RouterLinkActive } from '@angular/router';
 import { Configurations } from '../api/configurations';
 import { Events, isAbout } from '../api/events';
 import { Schemas } from '../api/schemas';
@@ -18,13 +18,15 @@ import { Attention } from './attention';
 import { Pages } from './pages';
 import { At, Place } from './place';
 
+const SAME_PATH: IsActiveMatchOptions = { paths: 'exact', queryParams: 'ignored', matrixParams: 'ignored', fragment: 'ignored' };
+
 interface Section {
   name: string;
   path: Path;
   lists: MainList[];
 }
 
-/** Where one can go: what operators need, always in the same place, and beside it the main lists of the target that was looked at last. */
+/** The general pages, of which only the daily ones begin unfolded. Beside them, the main lists of the page's target. */
 @Component({
   selector: 'tt-menu',
   imports: [Icon, RouterLink, RouterLinkActive],
@@ -52,12 +54,12 @@ export class Menu {
   protected readonly groups = computed(() =>
     this.pages.groups().map(({ name, pages }) => ({
       name,
-      pages: pages.filter(page => !page.isUnlisted).map(page => ({ ...page, isExact: ['/', '/targets'].includes(page.link) })),
+      pages: pages.filter(page => !page.isUnlisted).map(page => ({ ...page, match: ['/', '/targets'].includes(page.link) ? SAME_PATH : { exact: false } })),
     })),
   );
 
   protected readonly target = computed(() => this.place.at()?.target);
-  protected readonly hasTarget = computed(() => (this.target() ?? SYSTEM) !== SYSTEM && !this.model.error());
+  protected readonly hasTarget = computed(() => this.place.isShown() && this.target() !== SYSTEM && !this.model.error());
   private readonly model = resource({
     params: () => this.target(),
     loader: async ({ params: target, abortSignal }) => {
@@ -133,7 +135,7 @@ export class Menu {
     const shown = names(this.place.at()?.path ?? []);
     const covers = (path: Path) => names(path).every((name, index) => name === shown[index]);
     const innermost = this.known().flatMap(section => section.lists).filter(({ path }) => covers(path)).sort((a, b) => b.path.length - a.path.length)[0];
-    return this.place.isShown() && !this.place.isView() && innermost?.path === list;
+    return !this.place.isView() && innermost?.path === list;
   }
 }
 

@@ -66,7 +66,7 @@ export class Pages {
         .map(node => pageOfSetting(SYSTEM, node));
     },
   });
-  /** Those of the target that the menu shows. */
+  /** Those of the target that was looked at last. */
   readonly ofTarget = signal<Page[]>([]);
 
   /** Pages that are about no target; a new one is entered here, or in the `menu` of its feature. */

@@ -10,7 +10,7 @@ export interface At {
   path: Path;
 }
 
-/** Which part of which target is looked at; the menu stays with the last target on pages that have none. */
+/** Which part of which target is looked at; the search stays with the last target on pages that have none. */
 @Injectable({ providedIn: 'root' })
 export class Place {
   private readonly router = inject(Router);

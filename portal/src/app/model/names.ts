@@ -4,7 +4,7 @@ import { Schema } from './schema';
 
 /** Written in capitals by everybody. */
 const CAPITALS = new Set(
-  '4g 5g acl api apn arp as bfd bgp cpu dhcp dn dns dnn dscp gnb gnmi grpc http https iccid icmp id imei imsi ip ipv4 ipv6 isis lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf'.split(' '),
+  '4g 5g acl api apn arp as bfd bgp ce cpu dhcp dn dns dnn dscp evpn gnb gnmi grpc http https iccid icmp id imei imsi ip ipv4 ipv6 isis l2vpn l3vpn lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pe pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf vxlan'.split(' '),
 );
 
 /** Names with a capital inside. */
@@ -76,4 +76,11 @@ export function entryTitle(entry: Record<string, unknown> | undefined, keys: Rec
 /** The first sentence of a description. */
 export function brief(description = ''): string {
   return description.match(/^.*?[.!?](?=\s|$)/s)?.[0] ?? description;
+}
+
+const NAMES_MAX = 20;
+
+/** The first names of a list, and the number of the others. */
+export function someNames(names: string[]): string {
+  return names.slice(0, NAMES_MAX).join(', ') + (names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '');
 }

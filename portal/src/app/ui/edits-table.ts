@@ -28,7 +28,8 @@ const UNFOLDED_MAX = 25;
 export class EditsTable {
   private readonly targets = inject(Targets);
   private readonly schemas = inject(Schemas);
-  readonly edits = input.required<Edit[]>();
+  /** Not required, because a page may read `isDrawn` before it is bound. */
+  readonly edits = input<Edit[]>([]);
   readonly canUndo = input(true);
   /** What the two sides are called. */
   readonly before = input('Before');
@@ -37,9 +38,13 @@ export class EditsTable {
   readonly absent = input('deleted');
   readonly undo = output<Edit>();
 
-  protected readonly known = resource({ params: () => this.edits(), loader: ({ params }) => this.read(params) });
+  /** A page that polls passes equal edits again. The table then stays on the screen. */
+  private readonly distinct = computed(() => this.edits(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
+  protected readonly known = resource({ params: this.distinct, loader: ({ params }) => this.read(params) });
   /** The kinds of the objects that are, or are in, instances of services. */
-  private readonly ordered = resource({ params: () => this.edits(), loader: ({ params }) => this.findOrdered(params) });
+  private readonly ordered = resource({ params: this.distinct, loader: ({ params }) => this.findOrdered(params) });
+  /** Whether the difference is on the screen. A button that accepts it waits for this. */
+  readonly isDrawn = computed(() => !this.known.isLoading() && !this.ordered.isLoading());
   /** The same in words. */
   readonly rows = computed<Row[]>(() => {
     const known = this.known.hasValue() ? this.known.value() : undefined;
@@ -111,9 +116,9 @@ export class EditsTable {
 
   /** What the models say of the changed objects; values are shown without it too. */
   private async read(edits: Edit[]): Promise<Map<string, Schema | undefined>> {
-    const kinds = Map.groupBy(edits, kind);
-    const models = new Map([...new Set(edits.map(edit => edit.target))].map(target => [target, this.targets.get(target)]));
-    const entries = [...kinds].slice(0, SCHEMAS_MAX).map(async ([key, same]) => {
+    const kinds = [...Map.groupBy(edits, kind)].slice(0, SCHEMAS_MAX);
+    const models = new Map([...new Set(kinds.map(([, [edit]]) => edit.target))].map(target => [target, this.targets.get(target)]));
+    const entries = kinds.map(async ([key, same]) => {
       const [{ target, path }] = same;
       const schema = await models
         .get(target)!

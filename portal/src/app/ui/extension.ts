@@ -66,6 +66,7 @@ export type Slot =
   | 'node-top' // inputs `target` and `path`
   | 'node-values' // above a node's values; the same inputs
   | 'field' // below a field, for administrators; input `spot`
+  | 'commit' // below the button that commits the basket; inputs `comment`, `isReady`, and the page's `attempt`
   | 'transaction'; // input `transaction`
 
 /** A component in a slot. It shows nothing where it does not apply. */

@@ -1,18 +1,19 @@
-import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
+import { Component, inject, input, linkedSignal, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import type { components } from '@api';
 import { Http, Query, search } from '../api/http';
 import { readable } from '../model/values';
 import { Ago } from './ago';
 import { ProblemNote } from './problem-note';
+import { MessagePipe } from './message-pipe';
+import { someNames } from '../model/names';
 
 const PAGE = 100;
-const NAMES_MAX = 20;
 
 /** The answer to a question over many targets, page by page. */
 @Component({
   selector: 'tt-rows-table',
-  imports: [Ago, ProblemNote, RouterLink],
+  imports: [Ago, MessagePipe, ProblemNote, RouterLink],
   templateUrl: './rows-table.html',
   styles: '.card, .row, tt-problem { margin-top: 16px; } .tight { overflow-x: auto; } p, td { overflow-wrap: anywhere; }',
 })
@@ -22,6 +23,7 @@ export class RowsTable {
   readonly query = input<Query>({});
   readonly hasSince = input(false);
   protected readonly readable = readable;
+  protected readonly someNames = someNames;
 
   /** The cursors that led to the page. */
   protected readonly way = linkedSignal({ source: () => [this.url(), this.query()], computation: (): string[] => [] });
@@ -30,7 +32,6 @@ export class RowsTable {
     loader: async ({ params: { url, query }, abortSignal }) =>
       (await this.http.send<components['schemas']['Rows']>('GET', url, { query, signal: abortSignal })).body,
   });
-  protected readonly csv = computed(() => this.url() + search({ ...this.query(), format: 'csv' }));
 
   protected next(cursor: string): void {
     this.way.update(way => [...way, cursor]);
@@ -40,7 +41,7 @@ export class RowsTable {
     this.way.update(way => way.slice(0, -1));
   }
 
-  protected names(targets: string[]): string {
-    return targets.slice(0, NAMES_MAX).join(', ') + (targets.length > NAMES_MAX ? ` and ${targets.length - NAMES_MAX} more` : '');
+  protected file(format: 'csv' | 'xlsx'): string {
+    return this.url() + search({ ...this.query(), format });
   }
 }

@@ -2,6 +2,7 @@ import { Component, computed, input } from '@angular/core';
 import { State, Sync as SyncState, SystemState } from '../api/targets';
 import { NOT_KNOWN } from '../model/health';
 import { Pill, Tone } from './pill';
+import { MessagePipe } from './message-pipe';
 
 export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   none: { tone: 'neutral', text: 'no backend' },
@@ -34,8 +35,8 @@ export const SYSTEM_WORDS: Record<NonNullable<SystemState['status']>, { tone: To
 /** Whether the configuration of a target is in effect. */
 @Component({
   selector: 'tt-sync',
-  imports: [Pill],
-  template: '@if (word(); as word) {<tt-pill [tone]="word.tone" [title]="state()?.[\'last-error\'] ?? \'\'">{{ word.text }}</tt-pill>}',
+  imports: [MessagePipe, Pill],
+  template: '@if (word(); as word) {<tt-pill [tone]="word.tone" [title]="state()?.[\'last-error\'] | message">{{ word.text }}</tt-pill>}',
 })
 export class Sync {
   readonly state = input.required<State | undefined>();

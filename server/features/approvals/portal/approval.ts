@@ -1,4 +1,4 @@
-import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Component, computed, inject, input, resource, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '@portal/api/approvals';
 import { Session } from '@portal/api/session';
@@ -34,6 +34,7 @@ export class ApprovalPage {
   protected readonly proposalWords = PROPOSAL_NEXT;
   protected readonly approvers = approvers;
   protected readonly confirmWithin = signal<number | undefined>(undefined);
+  protected readonly table = viewChild(EditsTable);
   protected readonly attempt = new Attempt();
   protected readonly comment = signal('');
   readonly id = input.required<string>();

@@ -1,12 +1,21 @@
+import { SYSTEM } from '@portal/api/targets';
 import { Extension } from '@portal/ui/extension';
+
+const list = { title: 'Rollouts', loadComponent: () => import('./rollouts').then(m => m.RolloutsPage) };
+const one = { title: 'Rollout', loadComponent: () => import('./rollout').then(m => m.RolloutPage) };
 
 export const FEATURE: Extension = {
   routes: [
-    { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./rollouts').then(m => m.RolloutsPage) },
-    { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./rollout').then(m => m.RolloutPage) },
+    { path: 'rollouts', data: { target: SYSTEM }, ...list },
+    { path: 'rollouts/:id', data: { target: SYSTEM }, ...one },
+    { path: 'targets/:target/rollouts', ...list },
+    { path: 'targets/:target/rollouts/:id', ...one },
   ],
-  menu: [{ name: 'Rollouts of changes', link: '/targets/system/rollouts', group: 'Operate', words: 'waves templates', isUnlisted: true }],
+  menu: [{ name: 'Rollouts', link: '/rollouts', group: 'Operate', rank: 35, words: 'waves templates' }],
   model: 'lifecycle',
   targetViews: [{ name: 'Rollouts', icon: 'steps', route: ['rollouts'] }],
-  cards: [{ slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) }],
+  cards: [
+    { slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) },
+    { slot: 'commit', load: () => import('./start-rollout').then(m => m.StartRollout) },
+  ],
 };

@@ -14,6 +14,8 @@ import { PlaceLink } from '@portal/ui/place-link';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
 import { ROLLOUT, STANDING, WAVE } from './words';
+import { MessagePipe } from '@portal/ui/message-pipe';
+import { RolloutChange } from './rollout-change';
 
 /** No event tells how a cluster stands. */
 const PACE = 1000;
@@ -23,7 +25,7 @@ const CLUSTERS_MAX = 50;
 /** One rollout with its waves, live. */
 @Component({
   selector: 'tt-rollout',
-  imports: [Ago, Crumbs, Pill, PlaceLink, ProblemNote, RouterLink],
+  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink],
   templateUrl: './rollout.html',
   styles: `
     .card,

@@ -1,7 +1,8 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
 import { Http } from '@portal/api/http';
-import { BodyOf, url } from '@portal/api/url';
+import { AnswerOf, BodyOf, url } from '@portal/api/url';
+import { Operation } from '@portal/api/change-sets';
 
 export type Rollout = components['schemas']['Rollout'];
 export type Wave = components['schemas']['RolloutWave'];
@@ -12,8 +13,8 @@ export type Standing = components['schemas']['RolloutCluster']['standing'];
 export class Rollouts {
   private readonly http = inject(Http);
 
-  /** The newest of a target, without their waves. */
-  async list(target: string, signal?: AbortSignal): Promise<Rollout[]> {
+  /** The newest of a target or of all, without their waves. */
+  async list(target: string | undefined, signal?: AbortSignal): Promise<Rollout[]> {
     return (await this.http.get(url('/api/v1/rollouts'), { target }, signal)).rollouts;
   }
 
@@ -29,6 +30,14 @@ export class Rollouts {
 
   start(wanted: BodyOf<'/api/v1/rollouts', 'post'>): Promise<Rollout> {
     return this.http.post(url('/api/v1/rollouts'), wanted);
+  }
+
+  previewChange(operations: Operation[], policy?: string): Promise<AnswerOf<'/api/v1/rollouts/changes/preview', 'post'>> {
+    return this.http.post(url('/api/v1/rollouts/changes/preview'), { operations }, { policy });
+  }
+
+  startChange(operations: Operation[], comment: string, policy?: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/changes'), { operations, comment }, { policy });
   }
 
   pause(id: string, reason: string): Promise<Rollout> {

@@ -13,9 +13,9 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { ROLLOUT, subjectOf } from './words';
+import { linkOf, ROLLOUT, subjectOf } from './words';
 
-/** The rollouts of one target, and the start of another. Those of changes and templates belong to the server. */
+/** The rollouts of one target, and the start of another. For the target `system`, all rollouts. */
 @Component({
   selector: 'tt-rollouts',
   imports: [Ago, Crumbs, Empty, Pill, ProblemNote, RouterLink],
@@ -37,6 +37,7 @@ export class RolloutsPage {
   private readonly router = inject(Router);
   protected readonly words = ROLLOUT;
   protected readonly subjectOf = subjectOf;
+  protected readonly linkOf = linkOf;
   protected readonly attempt = new Attempt();
   readonly target = input.required<string>();
 
@@ -44,7 +45,7 @@ export class RolloutsPage {
   protected readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   protected readonly all = resource({
     params: () => this.target(),
-    loader: ({ params, abortSignal }) => this.api.list(params, abortSignal),
+    loader: ({ params, abortSignal }) => this.api.list(params === SYSTEM ? undefined : params, abortSignal),
   });
   protected readonly shown = latest(this.all, this.target);
   protected readonly deployments = resource({

@@ -5,14 +5,15 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { refresh } from '@portal/ui/refresh';
 import { Rollouts } from './rollouts-api';
-import { ROLLOUT, subjectOf } from './words';
+import { linkOf, ROLLOUT, subjectOf } from './words';
+import { MessagePipe } from '@portal/ui/message-pipe';
 
 const PACE = 5000;
 
 /** On the first page: the rollouts that have not ended. */
 @Component({
   selector: 'tt-rollouts-under-way',
-  imports: [Ago, Pill, RouterLink],
+  imports: [Ago, MessagePipe, Pill, RouterLink],
   template: `
     @if (shown()?.length) {
       <h2>Rollouts under way</h2>
@@ -20,7 +21,7 @@ const PACE = 5000;
         @for (one of shown(); track one.id) {
           <li>
             <div class="row">
-              <a [routerLink]="['/targets', one.target, 'rollouts', one.id]">{{ subjectOf(one) }}</a>
+              <a [routerLink]="linkOf(one)">{{ subjectOf(one) }}</a>
               <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
               <span class="soft grow"
                 >{{ one.version ? one.target : one.kind }}
@@ -30,7 +31,7 @@ const PACE = 5000;
               </span>
               <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
             </div>
-            <p class="soft">{{ one.message || (one.waiting ? 'Waiting for ' + one.waiting.for : '') }}</p>
+            <p class="soft">{{ one.message || (one.waiting ? 'Waiting for ' + one.waiting.for : '') | message }}</p>
           </li>
         }
       </ul>
@@ -44,6 +45,7 @@ export class RolloutsUnderWay {
   protected readonly shown = latest(this.all);
   protected readonly words = ROLLOUT;
   protected readonly subjectOf = subjectOf;
+  protected readonly linkOf = linkOf;
 
   constructor() {
     refresh(() => this.all.reload(), PACE);

@@ -1,5 +1,6 @@
 import { Rollout, Standing, Wave } from './rollouts-api';
 import { Tone } from '@portal/ui/pill';
+import { SYSTEM } from '@portal/api/targets';
 
 interface Word {
   tone: Tone;
@@ -9,6 +10,10 @@ interface Word {
 /** What is rolled out. Only a bundle has a version. */
 export function subjectOf({ deployment, version }: Rollout): string {
   return version ? `${deployment} to ${version}` : deployment;
+}
+
+export function linkOf({ target, id }: Rollout): string[] {
+  return target === SYSTEM ? ['/rollouts', id] : ['/targets', target, 'rollouts', id];
 }
 
 export const ROLLOUT: Record<Rollout['status'], Word> = {

@@ -16,13 +16,14 @@ import { renewal } from '@portal/ui/renewal';
 import { actionsOf, InstanceAction } from './instance-actions';
 import { InstanceStatus } from './instance-status';
 import { OrderButton } from './order-button';
+import { MessagePipe } from '@portal/ui/message-pipe';
 
 const PAGE_SIZE = 50;
 
 /** One service: its instances, their status, and what can be done with each. */
 @Component({
   selector: 'tt-service',
-  imports: [Empty, InstanceStatus, MatMenuModule, OrderButton, PlaceLink, ProblemNote, RouterLink],
+  imports: [Empty, InstanceStatus, MatMenuModule, MessagePipe, OrderButton, PlaceLink, ProblemNote, RouterLink],
   templateUrl: './service.html',
   styles: `
     .card,

@@ -5,13 +5,14 @@ import { shown } from '@portal/model/values';
 import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { refresh } from '@portal/ui/refresh';
+import { Graph } from './graph';
 
 const HISTORY_PACE = 30_000;
 
 /** One measurement: its value against its setting, and its past. */
 @Component({
   selector: 'tt-dial-card',
-  imports: [Pill],
+  imports: [Graph, Pill],
   template: `
     <div class="row">
       <h2 class="grow">{{ name() }}</h2>
@@ -35,22 +36,12 @@ const HISTORY_PACE = 30_000;
       }
     </p>
     @if (drawn(); as drawn) {
-      <svg
-        viewBox="0 0 100 100"
-        preserveAspectRatio="none"
-        role="img"
-        [attr.aria-label]="name() + ' in the ' + period().name.toLowerCase() + ', at most ' + text(drawn.peak)"
-      >
-        <path class="area" [attr.d]="drawn.area" />
-        @if (drawn.limit !== undefined) {
-          <path class="limit" [attr.d]="'M0 ' + drawn.limit + 'H100'" />
-        }
-        <path [attr.d]="drawn.line" />
-      </svg>
-      <div class="row soft axis">
-        <span class="grow">{{ period().start }}</span><span class="grow">peak {{ text(drawn.peak) }}</span
-        ><span>now</span>
-      </div>
+      <tt-graph
+        [chart]="drawn"
+        [values]="axis(drawn.ticks)"
+        [times]="period().ticks"
+        [label]="name() + ' in the ' + period().name.toLowerCase() + ', at most ' + text(drawn.peak)"
+      />
     }
   `,
   styles: `
@@ -63,36 +54,10 @@ const HISTORY_PACE = 30_000;
     p {
       margin: 4px 0;
     }
-    svg {
-      display: block;
-      width: 100%;
-      height: 90px;
-      overflow: visible;
-      border-bottom: 1px solid var(--line-strong);
-    }
-    path {
-      fill: none;
-      stroke: var(--accent);
-      stroke-width: 2;
-      stroke-linecap: round;
-      vector-effect: non-scaling-stroke;
-    }
     select {
       border: 0;
       background: var(--surface);
       font-family: inherit;
-    }
-    .area {
-      fill: var(--accent-soft);
-      stroke: none;
-    }
-    .limit {
-      stroke: var(--bad);
-      stroke-width: 1;
-      stroke-dasharray: 4 4;
-    }
-    .axis {
-      font-size: 12.5px;
     }
   `,
 })
@@ -126,6 +91,10 @@ export class DialCard {
 
   constructor() {
     refresh(() => this.history.reload(), HISTORY_PACE);
+  }
+
+  protected axis([top, middle, bottom]: number[]): string[] {
+    return (typeof this.dial().value === 'boolean' ? [top, bottom] : [top, middle, bottom]).map(value => this.text(value));
   }
 
   /** Three digits of a measurement are enough. */

@@ -4,12 +4,14 @@ import { shown } from '@portal/model/values';
 import { refresh } from '@portal/ui/refresh';
 import { chart, PERIODS } from './chart';
 import { Telemetry } from './telemetry-api';
+import { Graph } from './graph';
 
 const PACE = 30_000;
 
 /** A figure: the sum of a dial in a target, and its last hour. */
 @Component({
   selector: 'tt-dial-sum',
+  imports: [Graph],
   template: `
     <p class="soft small">{{ title() }}</p>
     @if (drawn(); as drawn) {
@@ -20,40 +22,18 @@ const PACE = 30_000;
           <span class="soft">Not known now</span>
         }
       </p>
-      <svg
-        viewBox="0 0 100 100"
-        preserveAspectRatio="none"
-        role="img"
-        [attr.aria-label]="title() + ' in the last hour, at most ' + drawn.peak"
-      >
-        <path class="area" [attr.d]="drawn.area" />
-        <path [attr.d]="drawn.line" />
-      </svg>
+      <tt-graph
+        [chart]="drawn.plot"
+        [values]="drawn.values"
+        [times]="['1 h ago', 'now']"
+        [label]="title() + ' in the last hour, at most ' + drawn.peak"
+      />
     } @else if (history.hasValue() || history.error()) {
       <p class="soft">Not known</p>
       <p class="soft small">{{ reason() }}</p>
     }
   `,
-  styles: `
-    svg {
-      display: block;
-      width: 100%;
-      height: 34px;
-      margin-top: 2px;
-      overflow: visible;
-    }
-    path {
-      fill: none;
-      stroke: var(--accent);
-      stroke-width: 1.5;
-      stroke-linecap: round;
-      vector-effect: non-scaling-stroke;
-    }
-    .area {
-      fill: var(--accent-soft);
-      stroke: none;
-    }
-  `,
+  styles: 'tt-graph { --height: 28px; margin-top: 8px; }',
   host: { class: 'figure', role: 'group', '[attr.aria-label]': 'title()' },
 })
 export class DialSum {
@@ -72,8 +52,14 @@ export class DialSum {
     const last = points.at(-1);
     if (!last) return undefined;
     const text = (value: number) => shown(Math.round(value), { 'x-yang-units': units, readOnly: true });
-    const { line, area, peak } = chart(points, undefined, PERIODS[0].minutes, time);
-    return { line, area, peak: text(peak), now: time - Date.parse(last.time) < 3 * PACE ? text(last.value) : '' };
+    const plot = chart(points, undefined, PERIODS[0].minutes, time);
+    const [top, , bottom] = plot.ticks;
+    return {
+      plot,
+      values: [top, bottom].map(text),
+      peak: text(plot.peak),
+      now: time - Date.parse(last.time) < 3 * PACE ? text(last.value) : '',
+    };
   });
   protected readonly reason = computed(() => {
     const error = this.history.error();

@@ -9,6 +9,7 @@ import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
 import { SYSTEM_WORDS } from '../../ui/sync';
 import { Part, partsOf, Site, Slice } from './parts';
+import { MessagePipe } from '../../ui/message-pipe';
 
 const WORDS: Record<Part['status'], { tone: Tone; text: string }> = {
   ...SYSTEM_WORDS,
@@ -22,7 +23,7 @@ const OF_SITE = 'connectivity-service,upf,small-cell/enable,small-cell/control-e
 /** How core, user plane, fabric and radio of a slice of Aether 2.1 are. Nothing for other models, or a target without a backend. */
 @Component({
   selector: 'tt-slice-parts',
-  imports: [Pill],
+  imports: [MessagePipe, Pill],
   template: `
     @if (parts(); as parts) {
       <section class="parts" aria-label="The parts of the slice">
@@ -36,7 +37,7 @@ const OF_SITE = 'connectivity-service,upf,small-cell/enable,small-cell/control-e
               <p>{{ part.addresses[0] }}</p>
             }
             @if (part.reason) {
-              <p class="soft">{{ part.reason }}</p>
+              <p class="soft">{{ part.reason | message }}</p>
             }
           </div>
         }

@@ -11,6 +11,7 @@ import { PlaceLink } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
+import { MessagePipe } from '../../ui/message-pipe';
 
 const TONES: Record<Health, Tone> = {
   ready: 'good',
@@ -25,7 +26,7 @@ const ROWS = 50;
 /** Clusters against deployments: which version each runs, and how it is. Only the rows on the screen are read. */
 @Component({
   selector: 'tt-versions',
-  imports: [Ago, Crumbs, Empty, Pill, PlaceLink, ProblemNote],
+  imports: [Ago, Crumbs, Empty, MessagePipe, Pill, PlaceLink, ProblemNote],
   templateUrl: './versions.html',
   styles: `
     .card,

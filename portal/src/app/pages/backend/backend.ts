@@ -22,6 +22,7 @@ import { RemarksCard } from '../../ui/remarks-card';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
 import { Corrections } from './corrections';
+import { MessagePipe } from '../../ui/message-pipe';
 
 const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: string }> = {
   'in-sync': { tone: 'good', text: 'has everything' },
@@ -52,7 +53,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, Corrections, Crumbs, EditsTable, Empty, JsonPipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
+  imports: [Ago, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }
@@ -90,7 +91,7 @@ export class BackendPage {
   protected readonly entry = computed(() => ({ path: formatPath(this.place()) }));
 
   protected readonly isNew = computed(() => this.shown()?.revision === 0);
-  protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']?.replace(/^[A-Z_]+: /, '')));
+  protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']));
   private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);

@@ -23,11 +23,12 @@ import { ViolationNote } from '../../ui/violation-note';
 import { WarningsNote } from '../../ui/warnings-note';
 import { ConflictNote } from './conflict-note';
 import { ObjectionNote } from './objection-note';
+import { Cards } from '../../ui/cards';
 
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
+  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -49,6 +50,10 @@ export class ChangesPage {
   protected readonly edits = computed(() => this.shown()?.edits.toSorted((a, b) => Number(!!a.service) - Number(!!b.service)) ?? []);
   protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
   private readonly table = viewChild(EditsTable);
+  /** Whether the changes are checked, valid, and on the screen. */
+  protected readonly isReady = computed(
+    () => !this.attempt.isBusy() && this.review.status() === 'resolved' && !!this.table()?.isDrawn() && !!this.shown()?.valid && !this.shown()?.conflicts.length,
+  );
   /** What the history says where nobody says why. */
   protected readonly summary = computed(() => {
     const [first, ...others] = this.table()?.rows() ?? [];

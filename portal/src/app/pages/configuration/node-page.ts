@@ -37,11 +37,14 @@ import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
 import { OwnerNote } from './owner-note';
+import { isPortList } from '../../model/ports';
+import { DeviceCards } from './device-cards';
+import { PortsCard } from './ports-card';
 
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, DeviceCards, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, PortsCard, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })
@@ -71,7 +74,8 @@ export class NodePage {
     return this.isEntry() && (from || to) ? { left: from, right: to, middle: parts.filter(part => !part.key || first.includes(part.key)) } : undefined;
   });
   protected readonly parts = computed(() => this.layout().parts.filter(part => !this.sides()?.middle.includes(part)));
-  protected readonly lists = computed(() => this.layout().lists.filter(list => list !== this.sides()?.left && list !== this.sides()?.right));
+  protected readonly ports = computed(() => this.layout().lists.filter(({ key }) => this.isTarget() && isPortList(key)));
+  protected readonly lists = computed(() => this.layout().lists.filter(list => !this.ports().includes(list) && list !== this.sides()?.left && list !== this.sides()?.right));
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly isEntry = computed(() => isEntry(this.path()));
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);

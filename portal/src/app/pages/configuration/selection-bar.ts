@@ -8,7 +8,7 @@ import { keysOf, Schema } from '../../model/schema';
 import { sheetFields } from '../../model/sheet';
 import { Icon } from '../../ui/icon';
 import { AddToGroup } from './add-to-group';
-import { EditTogether } from './edit-together';
+import { EditTogether } from '../../form/edit-together';
 
 /** What can be done with the selected entries of a list. All of it goes to the changes. */
 @Component({
@@ -30,13 +30,7 @@ import { EditTogether } from './edit-together';
       <button type="button" class="button danger" (click)="delete()"><tt-icon name="bin" />Delete</button>
     </div>
     @if (task() === 'edit') {
-      <tt-edit-together
-        [target]="target()"
-        [entries]="entries()"
-        [fields]="fields()"
-        (done)="done.emit()"
-        (cancelled)="task.set(undefined)"
-      />
+      <tt-edit-together [entries]="places()" [fields]="fields()" (done)="done.emit()" (cancelled)="task.set(undefined)" />
     } @else if (group(); as one) {
       <tt-add-to-group
         [target]="target()"
@@ -79,6 +73,7 @@ export class SelectionBar {
 
   protected readonly task = signal<'edit' | Membership | undefined>(undefined);
   protected readonly group = computed(() => (this.task() === 'edit' ? undefined : (this.task() as Membership | undefined)));
+  protected readonly places = computed(() => this.entries().map(path => ({ target: this.target(), path })));
   protected readonly fields = computed(() => sheetFields(this.schema()).filter(field => !field.isKey));
   private readonly found = resource({
     params: () => (keysOf(this.schema()).length === 1 ? { target: this.target(), list: this.list() } : undefined),

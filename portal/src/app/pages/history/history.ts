@@ -23,7 +23,7 @@ import { HistoryEntry } from './history-entry';
 export class HistoryPage {
   private readonly api = inject(Transactions);
   private readonly router = inject(Router);
-  private readonly menuTarget = inject(Place).at()?.target;
+  private readonly lastTarget = inject(Place).at()?.target;
   readonly target = input<string>();
   readonly path = input<string>();
   readonly principal = input<string>();
@@ -56,7 +56,7 @@ export class HistoryPage {
     source: this.shown,
     computation: (shown, previous) => ({
       people: distinct([this.principal(), ...(previous?.value.people ?? []), ...shown.map(transaction => transaction.principal)]),
-      targets: distinct([this.target(), this.menuTarget, ...(previous?.value.targets ?? []), ...shown.flatMap(({ targets }) => targets.map(({ target }) => target))]),
+      targets: distinct([this.target(), this.lastTarget, ...(previous?.value.targets ?? []), ...shown.flatMap(({ targets }) => targets.map(({ target }) => target))]),
     }),
   });
 

@@ -16,11 +16,12 @@ import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
 import { ChangeTitle } from '../../ui/change-title';
 import { UndoCard } from './undo-card';
+import { MessagePipe } from '../../ui/message-pipe';
 
 /** One committed change: what it changed, and what each backend says of it, as it happens. */
 @Component({
   selector: 'tt-transaction',
-  imports: [Ago, Cards, ChangeTitle, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
+  imports: [Ago, Cards, ChangeTitle, EditsTable, Icon, MessagePipe, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
   templateUrl: './transaction.html',
   styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; }',
 })

@@ -1,4 +1,4 @@
-import { Component, computed, inject, input, output, resource } from '@angular/core';
+import { Component, computed, inject, input, output, resource, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Problem } from '../../api/problem';
 import { Transaction, Transactions } from '../../api/transactions';
@@ -25,6 +25,7 @@ export class UndoCard {
   readonly transaction = input.required<Transaction>();
   readonly cancelled = output();
 
+  protected readonly table = viewChild(EditsTable);
   protected readonly attempt = new Attempt();
   protected readonly preview = resource({
     params: () => this.transaction().transaction,

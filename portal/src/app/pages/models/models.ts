@@ -8,6 +8,7 @@ import { Icon } from '../../ui/icon';
 import { Pill, Tone } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
+import { MessagePipe } from '../../ui/message-pipe';
 
 const CODE: Record<string, { tone: Tone; text: string }> = {
   none: { tone: 'neutral', text: 'no code' },
@@ -18,7 +19,7 @@ const CODE: Record<string, { tone: Tone; text: string }> = {
 /** What can be configured here is what these models say. */
 @Component({
   selector: 'tt-models',
-  imports: [Icon, Pill, ProblemNote, RouterLink],
+  imports: [Icon, MessagePipe, Pill, ProblemNote, RouterLink],
   templateUrl: './models.html',
   styles: '.card, tt-problem { margin-top: 16px; }',
 })

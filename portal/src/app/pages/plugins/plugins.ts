@@ -7,6 +7,7 @@ import { Empty } from '../../ui/empty';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
+import { MessagePipe } from '../../ui/message-pipe';
 
 interface Host {
   name: string;
@@ -18,7 +19,7 @@ const HERE = 'In this server';
 /** Where the code of the models runs, and whether it answers. */
 @Component({
   selector: 'tt-plugins',
-  imports: [Ago, Empty, Pill, ProblemNote, RouterLink],
+  imports: [Ago, Empty, MessagePipe, Pill, ProblemNote, RouterLink],
   templateUrl: './plugins.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }

@@ -6,11 +6,12 @@ import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
+import { MessagePipe } from '../../ui/message-pipe';
 
 /** What the last restore has brought back, and what waits for a decision. */
 @Component({
   selector: 'tt-restore-report',
-  imports: [Ago, EditsTable, ProblemNote, RouterLink],
+  imports: [Ago, EditsTable, MessagePipe, ProblemNote, RouterLink],
   template: `
     <h1>Restore report</h1>
     @if (report.error(); as error) {
@@ -30,7 +31,7 @@ import { refresh } from '../../ui/refresh';
             <ul>
               @for (entry of one.access; track $index) {
                 <li>
-                  {{ entry.kind }} <b>{{ entry.name }}</b>: {{ entry.detail }}
+                  {{ entry.kind }} <b>{{ entry.name }}</b>: {{ entry.detail | message }}
                 </li>
               }
             </ul>
@@ -41,7 +42,7 @@ import { refresh } from '../../ui/refresh';
             <h2>What is paused</h2>
             @for (work of one.paused; track $index) {
               <div class="row">
-                <span>{{ work.detail }}</span>
+                <span>{{ work.detail | message }}</span>
                 @switch (work.kind) {
                   @case ('workflow') {
                     <a class="button" [routerLink]="['/workflows', work.id]">Resume or stop it</a>
@@ -71,7 +72,7 @@ import { refresh } from '../../ui/refresh';
               @if (backend.edits.length) {
                 <tt-edits-table [edits]="backend.edits" [canUndo]="false" before="There now" absent="not set" after="Restored" />
               } @else {
-                <p class="soft">{{ backend.message }}</p>
+                <p class="soft">{{ backend.message | message }}</p>
               }
             </section>
           } @empty {

@@ -5,17 +5,18 @@ import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { AlarmRow } from './alarm-row';
+import { MessagePipe } from '../../ui/message-pipe';
 
 /** Many alarms of one type and one value of a label. They are read when somebody unfolds them. */
 @Component({
   selector: 'tt-alarm-group',
-  imports: [AlarmRow, Pill, ProblemNote],
+  imports: [AlarmRow, MessagePipe, Pill, ProblemNote],
   template: `
     <div class="head">
       <tt-pill [tone]="tone()">{{ group().severity }}</tt-pill>
       <h3>{{ title() }}</h3>
     </div>
-    <p class="soft">For example: {{ group().text }}</p>
+    <p class="soft">For example: {{ group().text | message }}</p>
     <details (toggle)="isOpen.set($any($event.target).open)">
       <summary>Each of the {{ group().count }}</summary>
       @if (members.error(); as error) {

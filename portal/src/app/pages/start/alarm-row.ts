@@ -6,22 +6,21 @@ import { Problem } from '../../api/problem';
 import { SYSTEM } from '../../api/targets';
 import { Alarm, isSevere, whatOf, whereOf } from '../../model/alarms';
 import { parsePath } from '../../model/path';
-import { readable } from '../../model/values';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Pill, Tone } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { LastChange } from './last-change';
+import { MessagePipe } from '../../ui/message-pipe';
 
 /** One alarm: what is wrong, where, why, and what to do. */
 @Component({
   selector: 'tt-alarm-row',
-  imports: [Ago, LastChange, Pill, ProblemNote, RouterLink],
+  imports: [Ago, LastChange, MessagePipe, Pill, ProblemNote, RouterLink],
   templateUrl: './alarm-row.html',
   styleUrl: './alarm-row.scss',
 })
 export class AlarmRow {
-  protected readonly readable = readable;
   private readonly actions = inject(Actions);
   private readonly injector = inject(Injector);
   private readonly router = inject(Router);

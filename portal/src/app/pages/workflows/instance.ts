@@ -15,6 +15,7 @@ import { refresh } from '../../ui/refresh';
 import { Drawing } from './drawing';
 import { WorkflowStatus } from './status';
 import { standing } from './words';
+import { MessagePipe } from '../../ui/message-pipe';
 
 const RESULTS: Record<Step['result'], { tone: Tone; text: string }> = {
   done: { tone: 'good', text: 'done' },
@@ -26,7 +27,7 @@ const RESULTS: Record<Step['result'], { tone: Tone; text: string }> = {
 /** One instance: where it stands, what it did, and what people can do about it. */
 @Component({
   selector: 'tt-workflow-instance',
-  imports: [Ago, Drawing, JsonPipe, Pill, ProblemNote, RouterLink, WorkflowStatus],
+  imports: [Ago, Drawing, JsonPipe, MessagePipe, Pill, ProblemNote, RouterLink, WorkflowStatus],
   templateUrl: './instance.html',
   styleUrl: './instance.scss',
 })

@@ -6,7 +6,7 @@ paths:
       x-right: known
       tags: [data]
       summary: Find the entries of many targets that match a filter
-      description: Reads the configuration and the last reported state, with defaults. The query is refused if it fits none of the selected targets' models.
+      description: Reads the configuration and the last reported state, with defaults. Targets whose model lacks the path are skipped. The query is refused if it fits none of the selected targets' models.
       parameters:
         - {$ref: '#/components/parameters/selector'}
         - {name: path, in: query, required: true, description: 'A list, such as /interfaces/interface; or a container, or /.', schema: {type: string, maxLength: 1024}}
@@ -23,6 +23,7 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Rows'}}
             text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
   /api/v1/overview:
     get:
       operationId: getOverview

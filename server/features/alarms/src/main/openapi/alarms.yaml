@@ -141,6 +141,7 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Rows'}}
             text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
 
 components:
   schemas:

@@ -3,6 +3,7 @@ package dev.trimtab.contract.csv;
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
 import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -16,28 +17,40 @@ public record RowsCsv(List<String> columns, boolean hasSince) {
     private static final Pattern SPECIAL = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$");
 
     public String header() {
-        return line("target", "path", "since", columns.stream(), "not checked");
+        return line(headings());
     }
 
     public String lines(RowsDto page) {
-        var text = new StringBuilder();
+        return cells(page).stream().map(RowsCsv::line).collect(Collectors.joining());
+    }
+
+    public List<String> headings() {
+        return row("target", "path", "since", columns.stream(), "not checked");
+    }
+
+    /** The texts of each row, without quoting. */
+    public List<List<String>> cells(RowsDto page) {
+        List<List<String>> rows = new ArrayList<>();
         for (UncheckedTargetsDto some : page.uncheckedOrEmpty()) {
             some.targets()
                     .forEach(target ->
-                            text.append(line(target, "", "", columns.stream().map(_ -> ""), some.reason())));
+                            rows.add(row(target, "", "", columns.stream().map(_ -> ""), some.reason())));
         }
         for (RowDto row : page.rows()) {
             Stream<String> values = columns.stream().map(name -> row.values().getOrDefault(name, ""));
-            text.append(line(row.target(), row.path(), Objects.toString(row.since(), ""), values, ""));
+            rows.add(row(row.target(), row.path(), Objects.toString(row.since(), ""), values, ""));
         }
-        return text.toString();
+        return rows;
     }
 
-    private String line(String target, String path, String since, Stream<String> values, String gap) {
+    private List<String> row(String target, String path, String since, Stream<String> values, String gap) {
         return Stream.of(Stream.of(target, path), Stream.of(since).filter(_ -> hasSince), values, Stream.of(gap))
                 .flatMap(cells -> cells)
-                .map(RowsCsv::cell)
-                .collect(Collectors.joining(",", "", "\r\n"));
+                .toList();
+    }
+
+    private static String line(List<String> cells) {
+        return cells.stream().map(RowsCsv::cell).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     /** A spreadsheet would run a text that looks like a formula. An apostrophe before it stops that. */

@@ -89,7 +89,7 @@ class NetworkServicesTest {
                     "operator",
                     "--shared-label",
                     "site=berlin"));
-            succeeds(trimtab.run("services", "offer", service, "--enterprise", "acme"));
+            succeeds(trimtab.run("services", "offer", service, "--enterprise", "acme", "--label", "ports=pe1:eth1"));
         }
     }
 

@@ -6,9 +6,11 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +70,7 @@ final class QuestionsTest {
     }
 
     @Test
-    void entryWithoutTheLeafIsFoundAndOtherModelsAreNamed() {
+    void entryWithoutTheLeafIsFoundAndOtherModelsAreSkipped() {
         Answer answer = ask("admin", CLASSES, "qci != 9", "");
 
         assertThat(rows(answer))
@@ -78,7 +80,13 @@ final class QuestionsTest {
                         "b/traffic-class[traffic-class-id=bare]",
                         "b/traffic-class[traffic-class-id=video]");
         assertThat(answer.json().findValuesAsText("qci")).containsExactly("2", "2");
-        assertThat(unchecked(answer)).contains("there is no node /traffic-class", "[\"probe\"]");
+        assertThat(unchecked(answer)).isEqualTo("[]");
+        assertThat(answer.json().path("targets").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void modelThatHasThePathButNotTheLeafIsNamed() {
+        assertThat(unchecked(ask("admin", "/", "door/config/open", ""))).contains("in the model aether");
     }
 
     @Test
@@ -171,13 +179,35 @@ final class QuestionsTest {
 
     @Test
     void csvHasNoFormulasAndNamesWhatWasNotChecked() {
+        rest.platform.kernel().targets().beginLoading(new TargetId("probe"));
+
         assertThat(ask("admin", CLASSES, "qci = 2", "&format=csv&fields=description")
                         .text()
                         .lines())
                 .hasSize(4)
                 .startsWith("\ufefftarget,path,description,not checked")
                 .endsWith("b,/traffic-class[traffic-class-id=video],\"'=1+1,x\",")
-                .anyMatch(line -> line.startsWith("probe,,,\"in the model probe"));
+                .anyMatch(line -> line.startsWith("probe,,,the model is still being loaded"));
+    }
+
+    @Test
+    void xlsxKeepsEveryValueAsText() throws IOException {
+        put(
+                "b",
+                CLASSES,
+                "[{'traffic-class-id': 'video', 'description': '1/1'}, {'traffic-class-id': 'voice', 'description': '<a&b>'}]");
+        var download = rest.uri("/api/v1/rows?selector=*&path=/traffic-class&filter=description&format=xlsx")
+                .toURL()
+                .openConnection();
+        download.setRequestProperty("Authorization", RestFixture.basic("admin"));
+        download.setRequestProperty("Accept", "*/*");
+
+        try (var file = download.getInputStream();
+                var book = new ReadableWorkbook(file)) {
+            assertThat(book.getFirstSheet().read())
+                    .map(row -> row.getCell(2).asString())
+                    .containsExactly("description", "=1+1,x", "1/1", "<a&b>");
+        }
     }
 
     @ParameterizedTest

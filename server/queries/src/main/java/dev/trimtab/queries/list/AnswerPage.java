@@ -65,16 +65,28 @@ public record AnswerPage(
                 }
             }
         }
+        boolean fitsNone = cursor.isEmpty() && inquiry.question().misfitOfAll().isPresent();
+        int skipped = fitsNone ? 0 : skipOtherModels(inquiry.question(), gaps);
         List<Row> page = rows.subList(0, Math.min(limit, rows.size()));
         return new AnswerPage(
                 inquiry.question().columns(),
                 page,
-                Optional.of(new Totals(targets.size(), count)).filter(_ -> cursor.isEmpty()),
+                Optional.of(new Totals(targets.size() - skipped, count)).filter(_ -> cursor.isEmpty()),
                 cursor.isEmpty() || inquiry.readsDevices() ? gaps : Map.of(),
                 rows.size() > limit && limit > 0
                         ? Optional.of(
                                 page.getLast().target() + ":" + page.getLast().path())
                         : Optional.empty());
+    }
+
+    /** Removes the targets whose model lacks the path, and returns their number. */
+    private static int skipOtherModels(RowQuestion question, Map<String, List<TargetId>> gaps) {
+        int skipped = 0;
+        for (String gap : question.gapsOfOtherModels()) {
+            skipped += gaps.getOrDefault(gap, List.of()).size();
+            gaps.remove(gap);
+        }
+        return skipped;
     }
 
     private static List<Row> rows(TargetId target, RowQuestion.Result result, String after, int limit) {

@@ -1,13 +1,16 @@
 package dev.trimtab.queries.list;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +107,23 @@ public final class RowQuestion {
                 ? Optional.of(
                         misfits.values().stream().sorted().limit(REASONS_MAX).collect(Collectors.joining("; ")))
                 : Optional.empty();
+    }
+
+    /** The gaps of the models that it has met and that lack its path. A model with an ambiguous name there does not lack it. */
+    List<String> gapsOfOtherModels() {
+        return List.copyOf(Maps.filterKeys(misfits, this::lacksPath).values());
+    }
+
+    private boolean lacksPath(LoadedModel model) {
+        SchemaNode node = model.root();
+        for (PathElement element : path.elements()) {
+            SchemaNode child = node.child(element.name());
+            if (child == null) {
+                return node.ambiguity(element.name()).isEmpty();
+            }
+            node = child;
+        }
+        return false;
     }
 
     /** The names of the columns; none before a model was found that it fits. */

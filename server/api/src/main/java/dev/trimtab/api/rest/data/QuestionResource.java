@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.data;
 
 import static dev.trimtab.api.rest.http.Dtos.each;
 
+import com.google.common.collect.AbstractSequentialIterator;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
@@ -17,14 +18,17 @@ import dev.trimtab.queries.list.AnswerPage;
 import dev.trimtab.queries.list.Inquiry;
 import dev.trimtab.queries.list.RowQuestion;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Questions over many targets: {@code /api/v1/rows}. */
 public record QuestionResource(ReadService reads, AnswerSource source) {
@@ -52,7 +56,7 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
         });
     }
 
-    /** Sends the page that the query asks for, or all of them as CSV. {@code pages} gets a limit and a cursor. */
+    /** Sends the page that the query asks for, or all of them as a file. {@code pages} gets a limit and a cursor. */
     public static void send(Call<?> call, boolean hasSince, BiFunction<Integer, String, RowsDto> pages) {
         Query query = call.query();
         String format = query.text("format", "json");
@@ -60,27 +64,39 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
             call.answer(pages.apply((int) query.number("limit", 1, LIMIT_MAX, LIMIT), query.text("cursor", "")));
             return;
         }
-        if (!format.equals("csv") || query.text("limit") != null || query.text("cursor") != null) {
-            throw Json.malformed("query parameter 'format' is json, or csv without 'limit' and 'cursor'");
+        if (!Set.of("csv", "xlsx").contains(format) || query.text("limit") != null || query.text("cursor") != null) {
+            throw Json.malformed("query parameter 'format' is json, or csv or xlsx without 'limit' and 'cursor'");
         }
-        RowsDto page = pages.apply(LIMIT_MAX, "");
-        var csv = new RowsCsv(page.columns(), hasSince);
+        RowsDto first = pages.apply(LIMIT_MAX, "");
+        var table = new RowsCsv(first.columns(), hasSince);
+        Iterator<RowsDto> all = new AbstractSequentialIterator<RowsDto>(first) {
+            @Override
+            protected @Nullable RowsDto computeNext(RowsDto page) {
+                return page.next() == null ? null : pages.apply(LIMIT_MAX, page.nextOr(""));
+            }
+        };
         call.ctx()
-                .contentType("text/csv; charset=utf-8")
                 .header("Cache-Control", "no-store")
-                .header("Content-Disposition", "attachment; filename=\"rows.csv\"");
-        write(call, "\ufeff" + csv.header() + csv.lines(page)); // without the byte order mark, Excel misreads UTF-8
-        while (page.next() != null) {
-            page = pages.apply(LIMIT_MAX, page.nextOr(""));
-            write(call, csv.lines(page));
+                .header("Content-Disposition", "attachment; filename=\"rows." + format + "\"");
+        try {
+            if (format.equals("csv")) {
+                writeCsv(
+                        table,
+                        all,
+                        call.ctx().contentType("text/csv; charset=utf-8").outputStream());
+            } else {
+                RowsXlsx.write(table, all, call.ctx().contentType(RowsXlsx.TYPE).outputStream());
+            }
+        } catch (IOException e) {
+            throw new ClientLeftException(e);
         }
     }
 
-    private static void write(Call<?> call, String text) {
-        try {
-            call.ctx().outputStream().write(text.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new ClientLeftException(e);
+    private static void writeCsv(RowsCsv table, Iterator<RowsDto> pages, OutputStream out) throws IOException {
+        // Without the byte order mark, Excel misreads UTF-8.
+        out.write(("\ufeff" + table.header()).getBytes(StandardCharsets.UTF_8));
+        while (pages.hasNext()) {
+            out.write(table.lines(pages.next()).getBytes(StandardCharsets.UTF_8));
         }
     }
 

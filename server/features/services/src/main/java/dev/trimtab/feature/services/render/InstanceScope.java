@@ -15,6 +15,7 @@ import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.feature.services.catalog.LabelledTarget;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.template.Expressions;
+import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.feature.services.template.Text;
 import dev.trimtab.feature.services.template.Variant;
@@ -175,6 +176,18 @@ final class InstanceScope implements Bindings {
                 variable.equals(Expressions.ENTERPRISE)
                         ? offer.home().enterprise()
                         : label(variable.substring(Expressions.LABEL.length())));
+    }
+
+    void requireOffered(Rule.Offered offered, XNode context) {
+        List<String> wanted = offered.values().stream()
+                .map(text -> text.require(context, this))
+                .toList();
+        if (offered.items(offer.home().labels()).noneMatch(wanted::equals)) {
+            throw new RenderException(
+                    name,
+                    String.join(":", wanted) + " is not offered; the offer has these " + offered.label() + ": "
+                            + label(offered.label()));
+        }
     }
 
     private String label(String label) {

@@ -132,6 +132,10 @@ final class RuleRun {
                     run(rest, context, target);
                 }
             }
+            case Rule.Offered offered -> {
+                scope.requireOffered(offered, context);
+                run(rest, context, target);
+            }
             case Rule.Must(var condition, Text message) -> {
                 if (!condition.holds(context, scope)) {
                     throw new RenderException(scope.name(), message.require(context, scope));

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that somebody can pick for a leaf of an instance. It gives only what they may read.
+ * The values that somebody can pick for a leaf of an instance. It gives only what the offer lists, or what they may read.
  *
  * @param given the values that the instance has so far; they narrow the targets and entries
  */
@@ -55,7 +55,8 @@ record Choices(Offer offer, Targets targets, VisibleServices visible, Function<S
 
     /** Whether there are none to pick, and missing rights may be why. */
     boolean areHidden(Collection<Source> sources) {
-        return of(sources, "").isEmpty()
+        return sources.stream().noneMatch(Source.Listed.class::isInstance)
+                && of(sources, "").isEmpty()
                 && offer.reachable().values().stream()
                         .filter(target -> sources.stream()
                                 .anyMatch(source -> source.target().accepts(target.model())))
@@ -68,6 +69,12 @@ record Choices(Offer offer, Targets targets, VisibleServices visible, Function<S
         Stream<LabelledTarget> usable = offer.reachable().values().stream()
                 .filter(target -> source.target().accepts(target.model()) && visible.sees(target.id()));
         return switch (source) {
+            case Source.Listed(var _, var offered, int index) ->
+                offered.items(offer.home().labels())
+                        .filter(offered::isComplete)
+                        .filter(item -> IntStream.range(0, index)
+                                .allMatch(i -> allows(offered.values().get(i), item.get(i))))
+                        .map(item -> item.get(index));
             case Source.Names(var selector) ->
                 usable.filter(target -> hasLabels(target, selector))
                         .map(target -> target.id().value());

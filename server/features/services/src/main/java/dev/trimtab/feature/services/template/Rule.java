@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.TemplateExpression;
@@ -8,6 +9,7 @@ import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,20 @@ public record Rule(
 
     /** Refuses the instance unless a condition holds. */
     public record Must(TemplateExpression condition, Text message) implements Step {}
+
+    /** Refuses the instance unless a label of its offer lists these values. */
+    public record Offered(String label, List<Text> values) implements Step {
+        /** Splits a label such as {@code pe1:eth1,pe2:et-0/0/1:2}. The last value of an item may contain colons. */
+        public Stream<List<String>> items(Map<String, String> labels) {
+            return Splitter.on(',')
+                    .splitToStream(labels.getOrDefault(label, ""))
+                    .map(Splitter.on(':').trimResults().limit(values.size())::splitToList);
+        }
+
+        public boolean isComplete(List<String> item) {
+            return item.size() == values.size() && !item.contains("");
+        }
+    }
 
     /** Goes on for each target; {@code name} replaces that of the selector. */
     public record OnTargets(

@@ -54,6 +54,7 @@ final class RuleCompiler {
                 "for-each",
                 "let",
                 "when",
+                "offered",
                 "must",
                 "error-message",
                 "target",
@@ -94,6 +95,7 @@ final class RuleCompiler {
         rule.find("for-each").ifPresent(this::addLoops);
         Declarations.namedValues(rule).forEach(this::addValue);
         rule.find("when").ifPresent(node -> add(new Rule.When(expressions.condition(node, context))));
+        rule.find("offered").ifPresent(all -> Members.mapping(all, "'offered'").forEach(this::addOffered));
         if (rule.find("must").isPresent() || rule.find("error-message").isPresent()) {
             add(new Rule.Must(
                     expressions.compile(rule.require("must"), context),
@@ -165,6 +167,17 @@ final class RuleCompiler {
         return before.or(() -> rule.find("after"))
                 .map(node -> compiler.neighbour(node, before.isPresent()))
                 .orElse(null);
+    }
+
+    private void addOffered(String label, Node node) {
+        List<Text> values = Members.oneOrMore(node).stream()
+                .map(one -> expressions.text(one, context))
+                .toList();
+        if (values.isEmpty()) {
+            throw new DocumentException(node.line(), "'offered' needs at least one value for the label " + label);
+        }
+        expressions.used().add(Expressions.LABEL + Members.name(label, node.line()));
+        add(new Rule.Offered(label, values));
     }
 
     private void addValue(String name, Node node) {

@@ -1,6 +1,8 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
@@ -28,7 +30,10 @@ public sealed interface Source {
      */
     record Keys(Template.Selector target, @Nullable Text name, List<Shape.Inner> way, String key) implements Source {}
 
-    /** By the leaf, each in the order of the rules. */
+    /** It is the value at {@code index} of an item that the offer lists. */
+    record Listed(Template.Selector target, Rule.Offered offered, int index) implements Source {}
+
+    /** By the leaf, each in the order of the rules. A leaf whose values the offer lists has no other source. */
     static SetMultimap<SchemaNode, Source> of(Template template) {
         SetMultimap<SchemaNode, Source> all = LinkedHashMultimap.create();
         BiConsumer<Text, Source> add = (text, source) -> leafOf(text)
@@ -36,6 +41,11 @@ public sealed interface Source {
                 .ifPresent(leaf -> all.put(leaf, source));
         for (Rule rule : template.rules()) {
             Template.Selector target = rule.target().selector();
+            for (Rule.Offered offered : Iterables.filter(rule.steps(), Rule.Offered.class)) {
+                for (int i = 0; i < offered.values().size(); i++) {
+                    add.accept(offered.values().get(i), new Listed(target, offered, i));
+                }
+            }
             Text name =
                     rule.target().name() == null ? target.name() : rule.target().name();
             if (name != null) {
@@ -63,6 +73,11 @@ public sealed interface Source {
                 }
             }
         }
+        Multimaps.asMap(all).values().forEach(sources -> {
+            if (sources.stream().anyMatch(Listed.class::isInstance)) {
+                sources.removeIf(source -> !(source instanceof Listed));
+            }
+        });
         return all;
     }
 

@@ -1,17 +1,17 @@
 import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
 import { FormRoot } from '@angular/forms/signals';
-import { Operation } from '../../api/change-sets';
-import { Basket } from '../../api/basket';
-import { isMany, jsonOf } from '../../form/draft';
-import { FieldRow } from '../../form/field-row';
-import { isSet } from '../../form/folding';
-import { formOf } from '../../form/form-of';
-import { NodeDocument } from '../../form/node-document';
-import { Field } from '../../model/fields';
-import { descend, formatPath, Path } from '../../model/path';
-import { headersOf } from '../../model/sheet';
-import { Attempt } from '../../ui/attempt';
-import { ProblemNote } from '../../ui/problem-note';
+import { Operation } from '../api/change-sets';
+import { Basket } from '../api/basket';
+import { isMany, jsonOf } from './draft';
+import { FieldRow } from './field-row';
+import { isSet } from './folding';
+import { formOf } from './form-of';
+import { NodeDocument } from './node-document';
+import { Field } from '../model/fields';
+import { descend, formatPath, Path } from '../model/path';
+import { headersOf } from '../model/sheet';
+import { Attempt } from '../ui/attempt';
+import { ProblemNote } from '../ui/problem-note';
 
 /** Gives one field of several entries the same value, or removes it. */
 @Component({
@@ -34,8 +34,8 @@ import { ProblemNote } from '../../ui/problem-note';
           [text]="isMany(one.field) ? undefined : one.form.text[one.field.key]"
           [list]="isMany(one.field) ? one.form.lists[one.field.key] : undefined"
           [document]="one.document"
-          [target]="target()"
-          [path]="descend(entries()[0], one.field.key)"
+          [target]="entries()[0].target"
+          [path]="descend(entries()[0].path, one.field.key)"
         />
         @if (attempt.failure(); as error) {
           <tt-problem [error]="error" />
@@ -55,8 +55,7 @@ import { ProblemNote } from '../../ui/problem-note';
 export class EditTogether {
   private readonly basket = inject(Basket);
   private readonly injector = inject(Injector);
-  readonly target = input.required<string>();
-  readonly entries = input.required<Path[]>();
+  readonly entries = input.required<{ target: string; path: Path }[]>();
   readonly fields = input.required<Field[]>();
   readonly done = output();
   readonly cancelled = output();
@@ -87,6 +86,6 @@ export class EditTogether {
 
   private operations(field: Field, value: unknown): Operation[] {
     const operation = value === undefined ? 'delete' : isMany(field) ? 'replace' : 'update';
-    return this.entries().map(entry => ({ operation, target: this.target(), path: formatPath(descend(entry, field.key)), value }));
+    return this.entries().map(({ target, path }) => ({ operation, target, path: formatPath(descend(path, field.key)), value }));
   }
 }

@@ -1,0 +1,50 @@
+import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
+import { Http } from './http';
+import { Problem } from './problem';
+import { QueryOf, url } from './url';
+
+export type BackendOutcome = components['schemas']['BackendOutcomes']['targets'][number];
+type Rows = components['schemas']['Rows'];
+export type BulkTask = 'compare' | 'preview' | 'import';
+export type Question = NonNullable<QueryOf<'/api/v1/rows', 'get'>>;
+
+/** So many names fit into one selector and one page. */
+const BATCH = 50;
+/** The most operations of a change set. */
+const ROWS_MAX = 5000;
+
+/** Requests about many targets. */
+@Injectable({ providedIn: 'root' })
+export class Bulk {
+  private readonly http = inject(Http);
+
+  /** All matches of a question. Fails if they are too many to work on. */
+  async matches(question: Question): Promise<Rows['rows']> {
+    const query = { ...question, limit: ROWS_MAX };
+    const { rows, next } = (await this.http.send<Rows>('GET', url('/api/v1/rows'), { query })).body;
+    const detail = `The portal works on at most ${ROWS_MAX} matches at once. Narrow the question, or use the command line with -l.`;
+    if (next) throw new Problem(0, { title: 'Too many matches', detail });
+    return rows;
+  }
+
+  /** Yields the outcomes batch by batch. A target without a backend has none. */
+  async *run(task: BulkTask, targets: string[]): AsyncGenerator<BackendOutcome[]> {
+    for (let start = 0; start < targets.length; start += BATCH) {
+      yield await this.batch(task, `trimtab/name in (${targets.slice(start, start + BATCH).join(',')})`);
+    }
+  }
+
+  private async batch(task: BulkTask, selector: string): Promise<BackendOutcome[]> {
+    const answer =
+      task === 'compare'
+        ? this.http.get(url('/api/v1/drift'), { selector })
+        : this.http.post(url('/api/v1/import'), undefined, { selector, 'dry-run': task === 'preview' });
+    try {
+      return (await answer).targets;
+    } catch (error) {
+      if (Problem.from(error).type === 'failed-precondition') return []; // none of them has a backend
+      throw error;
+    }
+  }
+}

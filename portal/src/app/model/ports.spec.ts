@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+import { isPortList, portCell, portColumns } from './ports';
+import { Schema } from './schema';
+
+it("finds a device's ports, but not the interfaces of a protocol", () => {
+  const ports = ['openconfig-interfaces:interfaces/interface', 'interface', 'configuration/interfaces/interface', 'configure/port'];
+  assert.deepEqual([...ports, 'lldp/interfaces/interface'].filter(isPortList), ports);
+});
+
+it('shows the configured value of a port, else the reported one', () => {
+  const container = (...names: string[]): Schema => ({
+    'x-yang-kind': 'container',
+    properties: Object.fromEntries(names.map(name => [name, {}])),
+  });
+  const properties = {
+    state: container('oper-status', 'mtu', 'description'),
+    config: container('mtu', 'description'),
+    ipv4: container('enabled'),
+  };
+  const port = { config: { mtu: 9000 }, state: { 'oper-status': 'UP', mtu: 1500, description: 'uplink' }, ipv4: { enabled: true } };
+
+  assert.deepEqual(
+    portColumns({ items: { properties } }).map(column => portCell(port, column)),
+    ['UP', '', 'uplink', '9000', ''],
+  );
+});

@@ -1,0 +1,24 @@
+import { Field, layout, valueAt } from './fields';
+import { withoutModule } from './names';
+import { keysOf, Schema } from './schema';
+import { shown } from './values';
+
+/** The leaves of a port's row, by the names that common device models give them. */
+const COLUMNS = [/^oper-stat(us|e)$/, /^(enabled|admin-state|disable|shutdown)$/, /^description$/, /^mtu$/, /^(port-)?speed$/];
+
+/** Whether a list holds the ports of a device. The key leads to it from the root. */
+export function isPortList(key: string): boolean {
+  return /^(configur(ation|e)\/)?(interfaces(-state)?\/|ports\/)?(interface|port)$/.test(key.split('/').map(withoutModule).join('/'));
+}
+
+/** The candidates for each column, such as `config/mtu` and `state/mtu`. The first column is the link's state. */
+export function portColumns(list: Schema): Field[][] {
+  const fields = layout(list, keysOf(list)).parts.flatMap(part => part.fields);
+  const nameOf = ({ key }: Field) => key.replace(/^(ethernet\/)?(config|state)\//, '');
+  return COLUMNS.map(name => fields.filter(field => name.test(nameOf(field))).sort((a, b) => a.key.localeCompare(b.key)));
+}
+
+/** The first value that a port has in a column, as text. */
+export function portCell(port: unknown, column: Field[]): string {
+  return column.map(({ key, schema }) => shown(valueAt(port, key), schema)).find(Boolean) ?? '';
+}

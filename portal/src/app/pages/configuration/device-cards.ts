@@ -1,0 +1,74 @@
+import { Component, computed, inject, input, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Events, isAbout } from '../../api/events';
+import { Targets } from '../../api/targets';
+import { Transactions } from '../../api/transactions';
+import { Ago } from '../../ui/ago';
+import { ChangeTitle } from '../../ui/change-title';
+import { latest } from '../../ui/latest';
+import { MessagePipe } from '../../ui/message-pipe';
+import { Pill } from '../../ui/pill';
+import { renewal } from '../../ui/renewal';
+
+const LINES_MAX = 3;
+
+/** The address, labels, drift and last changes of a device. Other targets show nothing. */
+@Component({
+  selector: 'tt-device-cards',
+  imports: [Ago, ChangeTitle, MessagePipe, Pill, RouterLink],
+  templateUrl: './device-cards.html',
+  styles: `
+    .catalogue {
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
+      overflow-wrap: anywhere;
+    }
+    dl {
+      display: grid;
+      grid-template-columns: max-content minmax(0, 1fr);
+      gap: 5px 16px;
+    }
+    dt {
+      color: var(--soft);
+    }
+  `,
+})
+export class DeviceCards {
+  private readonly targets = inject(Targets);
+  private readonly transactions = inject(Transactions);
+  readonly target = input.required<string>();
+
+  protected readonly linesMax = LINES_MAX;
+  private readonly present = resource({
+    params: () => this.target(),
+    loader: ({ params, abortSignal }) => this.targets.get(params, abortSignal),
+  });
+  private readonly shown = latest(this.present, this.target);
+  protected readonly device = computed(() => {
+    const one = this.shown();
+    return one?.state?.sync && one.state.sync !== 'none' && !one.connection?.['adapter'] ? one : undefined;
+  });
+  /** Changes with each revision and sync status, but not with each report of state. */
+  private readonly version = computed(() => {
+    const one = this.device();
+    return one && `${one.name} ${one.revision} ${one.state?.sync} ${one.state?.connection}`;
+  });
+  protected readonly drift = resource({
+    params: this.version,
+    loader: async ({ abortSignal }) =>
+      this.device()?.revision && this.device()?.state?.connection === 'connected'
+        ? this.targets.drift(this.target(), abortSignal)
+        : undefined,
+  });
+  protected readonly changes = resource({
+    params: this.version,
+    loader: ({ abortSignal }) => this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal),
+  });
+
+  constructor() {
+    inject(Events).on(event => isAbout(this.target())(event), renewal(this.present));
+  }
+
+  protected selectorOf({ name, value }: { name: string; value: string }): string {
+    return `${name}=${/^[\w.-]+$/.test(value) ? value : JSON.stringify(value)}`;
+  }
+}

@@ -1,0 +1,68 @@
+import { Component, inject, input, resource } from '@angular/core';
+import { Configurations } from '../../api/configurations';
+import { Events, isAbout } from '../../api/events';
+import { Schemas } from '../../api/schemas';
+import { entryTitle, titleOf } from '../../model/names';
+import { entryOf, Path } from '../../model/path';
+import { portCell, portColumns } from '../../model/ports';
+import { keysOf } from '../../model/schema';
+import { latest } from '../../ui/latest';
+import { Pill, Tone } from '../../ui/pill';
+import { PlaceLink } from '../../ui/place-link';
+import { ProblemNote } from '../../ui/problem-note';
+import { renewal } from '../../ui/renewal';
+import { viewOfPage } from '../../ui/view';
+import { refresh } from '../../ui/refresh';
+
+const PORTS_MAX = 64;
+/** Reported state has no event. */
+const PACE = 5000;
+
+/** The ports of a device, with their reported state and main settings. */
+@Component({
+  selector: 'tt-ports-card',
+  imports: [Pill, PlaceLink, ProblemNote],
+  templateUrl: './ports-card.html',
+  styles: ':host { display: block; margin-top: 14px; } .row, p { padding: 10px; }',
+  host: { class: 'card tight' },
+})
+export class PortsCard {
+  private readonly api = inject(Configurations);
+  private readonly schemas = inject(Schemas);
+  private readonly view = viewOfPage();
+  readonly target = input.required<string>();
+  readonly path = input.required<Path>();
+  readonly name = input.required<string>();
+
+  protected readonly ports = resource({
+    params: () => ({ target: this.target(), path: this.path(), view: this.view.query() }),
+    loader: async ({ params: { target, path, view }, abortSignal }) => {
+      const schema = await this.schemas.at(target, path);
+      const [state, ...others] = portColumns(schema);
+      const fields = [...keysOf(schema), ...[state, ...others].flat().map(({ key }) => key)].join(',');
+      const { count, entries } = await this.api.list<Record<string, unknown>>(
+        target,
+        path,
+        { limit: PORTS_MAX, fields, ...view },
+        abortSignal,
+      );
+      const columns = others.filter(column => entries.some(entry => portCell(entry, column)));
+      const rows = entries.map(entry => {
+        const place = entryOf(path, keysOf(schema), entry);
+        const cells = columns.map(column => portCell(entry, column));
+        return { place, name: entryTitle({}, place.at(-1)!.keys), state: portCell(entry, state).toLowerCase(), cells };
+      });
+      return { count, rows, hasState: state.length > 0, titles: columns.map(([field]) => titleOf(field.name, field.schema)) };
+    },
+  });
+  protected readonly shown = latest(this.ports, this.target);
+
+  constructor() {
+    inject(Events).on(event => isAbout(this.target())(event), renewal(this.ports));
+    refresh(() => this.ports.reload(), PACE);
+  }
+
+  protected tone(state: string): Tone {
+    return state === 'up' ? 'good' : state.endsWith('down') ? 'bad' : 'neutral';
+  }
+}

@@ -1,0 +1,133 @@
+// Several routers: their pages, and selecting, importing, comparing and changing them.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, afterEach, before, it } from 'node:test';
+import { look } from './accessibility.mjs';
+import { Backend } from './backend.mjs';
+import { home, Portal } from './server.mjs';
+
+const ROUTERS = ['north-1', 'north-2'];
+const PORT = '/interfaces/interface[name=1/1]';
+let portal, device;
+
+before(
+  async () => {
+    [device, portal] = await Promise.all([Backend.device(), Portal.start()]);
+    const text = readFileSync(join(home, 'test/fixtures/src/main/resources/yang/device/trimtab-device.yang'), 'utf8');
+    await portal.request('PUT', '/api/v1/models/router/1.0.0', {
+      source: [{ 'file-name': 'trimtab-device.yang', text, implemented: true }],
+    });
+    const connection = { address: '127.0.0.1', port: Number(device.at), tls: false, drift: 'report' };
+    for (const name of ROUTERS) {
+      await device.configure(name, PORT, { description: 'uplink', mtu: 1400 });
+      const target = { model: 'router', version: '1.0.0', connection, label: [{ name: 'region', value: 'north' }] };
+      await portal.request('PUT', `/system/v1.0.x/system/system/targets/target/${name}`, target);
+    }
+  },
+  { timeout: 180_000 },
+);
+afterEach(() => portal.leave());
+after(async () => {
+  await device?.stop();
+  for (const name of ROUTERS) await portal.request('DELETE', `/api/v1/targets/${name}`);
+  await portal.request('DELETE', '/api/v1/models/router/1.0.0');
+});
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const menu = (page, name) => page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name, exact: true });
+
+async function enter(control, text) {
+  await control.click();
+  await control.fill(text);
+}
+
+it('imports the selected routers after a preview', async () => {
+  const page = await portal.signedIn('targets?search=north-');
+  await page.getByText('in effect').nth(1).waitFor();
+  await button(page, 'Import').click();
+  await page.getByText('uplink').nth(1).waitFor();
+  await look(portal, page, 'routers import');
+  assert.equal((await portal.request('GET', '/api/v1/targets/north-1')).revision, 0);
+  await button(page, 'Import 2 targets').click();
+  await page.getByText('2 imported').waitFor();
+});
+
+it('rolls out an MTU in 12 clicks, and shows the change', async () => {
+  const page = await portal.signedIn('');
+  let clicks = 2; // those of the select below
+  await page.exposeFunction('clicked', () => clicks++);
+  await page.evaluate(() => addEventListener('pointerdown', () => globalThis.clicked(), true));
+  await menu(page, 'Targets').click();
+  await page.getByLabel('Find a target').waitFor();
+  await enter(page.getByLabel('Selector'), 'region=north');
+  await page.keyboard.press('Enter');
+  await button(page, 'Change').click();
+  await page.getByRole('combobox', { name: 'List' }).click();
+  await page.getByRole('option', { name: '/interfaces/interface' }).first().click();
+  await page.getByLabel('Field to change').selectOption('MTU');
+  await enter(page.locator('#field-mtu'), '9000');
+  await look(portal, page, 'routers change');
+  await button(page, 'Set it in 2 entries').click();
+  await button(page, 'Roll out in waves').click();
+  await page.getByText('Wave 2: north-').waitFor();
+  await look(portal, page, 'routers waves');
+  await button(page, 'Start the rollout').click();
+  await page.getByText('completed', { exact: true }).waitFor();
+  await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
+  await look(portal, page, 'routers rollout');
+
+  assert.ok(clicks <= 12, `${clicks} clicks`);
+  assert.deepEqual((await portal.request('GET', '/api/v1/change-sets')).changeSets, []);
+  await menu(page, 'Rollouts').click();
+  await page.getByRole('row', { name: /mtu.*completed/ }).waitFor();
+});
+
+it("shows a router's address, labels, ports, drift and changes; Back keeps the selector and closes its menu", async () => {
+  await device.configure('north-1', PORT, { mtu: 1300 });
+  const page = await portal.signedIn('targets');
+  await page.getByLabel('Selector').fill('region=north');
+  await page.keyboard.press('Enter');
+  await page.getByText('2 selected').waitFor();
+  await page.getByRole('link', { name: 'north-1', exact: true }).click();
+  await page.getByText(`127.0.0.1, port ${device.at}`).waitFor();
+  await page.getByRole('link', { name: 'region=north' }).waitFor();
+  await page.getByRole('row', { name: /1\/1.*uplink 9000/ }).waitFor();
+  await page.getByRole('region', { name: 'Drift' }).getByText('1 difference').waitFor();
+  await page.getByRole('region', { name: 'Last changes' }).getByRole('link', { name: /MTU/ }).waitFor();
+  await menu(page, 'Interfaces').waitFor();
+  await look(portal, page, 'routers page');
+
+  await page.goBack();
+  await menu(page, 'Interfaces').waitFor({ state: 'detached' });
+  assert.equal(await page.getByLabel('Selector').inputValue(), 'region=north');
+  assert.equal(await menu(page, 'Plugin hosts').isVisible(), false);
+});
+
+it('completes a question, skips other models, and compares the matches', async () => {
+  const page = await portal.signedIn('ask?path=/interfaces/interface&filter=description="uplink"');
+  await enter(page.getByRole('combobox', { name: 'Columns' }), 'mtu,desc');
+  await page.getByRole('option', { name: 'mtu,description' }).click();
+  await button(page, 'Ask').click();
+  await page.getByRole('row', { name: /north-2.*9000 uplink/ }).waitFor();
+  assert.equal(await page.getByText('in the model aether').count(), 0);
+  await button(page, 'Compare').click();
+  await page.getByText('1 without drift').waitFor();
+  await page.getByRole('row', { name: /MTU 1300 9000/ }).waitFor();
+  await portal.picture(page, 'routers compare');
+});
+
+it('offers Commit only when the difference is drawn', async () => {
+  const { id } = await portal.request('POST', '/api/v1/change-sets', {});
+  const operations = [{ operation: 'update', target: 'north-2', path: `${PORT}/mtu`, value: 2000 }];
+  await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations });
+  const page = await portal.signedIn('targets');
+  let release;
+  const released = new Promise(resolve => (release = resolve));
+  await page.route('**/router/1.0.0/schema*', route => released.then(() => route.continue()));
+  await page.goto(`${portal.url}/portal/changes`);
+  await page.getByText('all rules hold').waitFor();
+  assert.equal(await button(page, 'Commit').isDisabled(), true);
+  release();
+  await button(page, 'Commit').click({ trial: true });
+});
