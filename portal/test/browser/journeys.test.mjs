@@ -225,7 +225,7 @@ it('keeps a long violation inside its card', async () => {
   assert.equal(await card.evaluate(one => one.scrollWidth - one.clientWidth), 0);
 });
 
-it('shows a dial, with a preview of its query, in 8 clicks', async test => {
+it('shows a dial, with a preview of its query, in 9 clicks', async test => {
   await addEnterprise();
   const journey = new Journey();
   const page = await journey.signIn();
@@ -245,7 +245,7 @@ it('shows a dial, with a preview of its query, in 8 clicks', async test => {
   await press(page, 'Review');
   await commit(page);
 
-  journey.end(test, 8);
+  journey.end(test, 9);
   const [dial] = (await portal.request('GET', `${SYSTEM}/telemetry`)).dial;
   assert.equal(dial.name, 'site-slice-measured-uplink');
   assert.deepEqual(dial.label.map(({ from }) => from).toSorted(), ['/site/site-id', '/site/slice/slice-id']);

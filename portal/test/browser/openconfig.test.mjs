@@ -114,6 +114,8 @@ describe('OpenConfig', { skip }, () => {
     await commit(page);
     const path = '/openconfig-interfaces:interfaces/interface[name=eth0]/config/name';
     assert.equal(await portal.request('GET', `/api/v1/targets/switch/data?path=${path}`), 'eth0');
+    await page.goto(`${portal.url}/portal/targets/switch`);
+    await page.getByRole('row', { name: /eth0.*not reported/ }).waitFor();
 
     const { values, source } = await portal.request('GET', `/api/v1/targets/switch/pick-list?path=${REFERENCE}`);
     assert.deepEqual([values, source.path], [[{ value: 'eth0' }], '/openconfig-interfaces:interfaces/interface[name=*]/name']);
