@@ -44,7 +44,7 @@ class EditTest {
     private CommandRun edit(String answer) {
         return new CommandRun.Place(folder)
                 .withInput(answer)
-                .withEditor("sed -i 's/b: 1/b: 2/'")
+                .withEditor("sed -i.old 's/b: 1/b: 2/'")
                 .run("edit", "--server", server.url(), "-t", "acme", "/a");
     }
 

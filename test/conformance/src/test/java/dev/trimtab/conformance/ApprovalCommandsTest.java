@@ -20,7 +20,7 @@ class ApprovalCommandsTest {
                         "TRIMTAB_SESSION",
                         folder.resolve(user + ".json").toString(),
                         "VISUAL",
-                        "sed -i s/4/5/",
+                        "sed -i.old s/4/5/",
                         "TMPDIR",
                         folder.toString()));
     }

@@ -469,7 +469,7 @@ class CommandLineTest {
 
     private static Program editing(String script) {
         var environment = new HashMap<>(trimtab.environment());
-        environment.put("VISUAL", "sed -i '" + script + "'");
+        environment.put("VISUAL", "sed -i.old '" + script + "'");
         environment.put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder);
         return Program.jar(Program.CLI).in(environment);
     }
