@@ -22,6 +22,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The process of {@link FleetDevices}, and what a plain gNMI client needs for them. */
 final class Fleet implements AutoCloseable {
@@ -32,6 +33,7 @@ final class Fleet implements AutoCloseable {
     private final Path credentials;
     private final SslContext tls;
     private final Processes.EchoProcess process;
+    private @Nullable Plain plain;
 
     /** @param writes the Sets that had values */
     record Counts(long connections, long writes, long reads) {}
@@ -97,8 +99,11 @@ final class Fleet implements AutoCloseable {
 
     /** While no server is connected, or the devices would need twice the files. The first round warms up. */
     Plain plainClient() {
-        var _ = plainRound();
-        return plainRound();
+        if (plain == null) {
+            var _ = plainRound();
+            plain = plainRound();
+        }
+        return plain;
     }
 
     private Plain plainRound() {
