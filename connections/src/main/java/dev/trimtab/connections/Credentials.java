@@ -1,6 +1,5 @@
 package dev.trimtab.connections;
 
-import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * A named set of files, as in a Kubernetes secret: {@code ca.crt}, {@code tls.crt}, {@code tls.key}, {@code token} and so on. Methods throw
@@ -17,8 +17,7 @@ import java.util.function.Function;
  * @param files finds a file by its name
  */
 public record Credentials(String name, Function<String, Optional<CredentialFile>> files) {
-private static final Pattern PLAIN = Pattern.compile("[^./\\\\\\x00][^/\\\\\\x00]*");
-
+    private static final Pattern PLAIN = Pattern.compile("[^./\\\\\\x00][^/\\\\\\x00]*");
 
     /** The path of one of the folders directly below {@code root}, for programs that read the files themselves. */
     public static Path folder(Path root, String name) {
