@@ -33,7 +33,10 @@ final class FiguresTest {
         device("acme", "lyon", "c", "{'connected': 'No', 'ip-address': '172.21.0.13'}");
         device("umbrella", "rome", "d", "{'connected': 'Yes', 'ip-address': '172.21.0.14'}");
         report("system", "/system/targets/target[name=umbrella]/state", "{'sync': 'refused'}");
-        report("system", "/system/targets/target[name=acme]/state", "{'sync': 'in-sync', 'partly-in-effect': true}");
+        report(
+                "system",
+                "/system/targets/target[name=acme]/state",
+                "{'sync': 'in-sync', 'applied-revision': '1', 'partly-in-effect': true}");
         IntStream.rangeClosed(1, 9)
                 .forEach(number ->
                         report("system", "/system/targets/target[name=b" + number + "]/state", "{'sync': 'none'}"));
@@ -100,6 +103,20 @@ final class FiguresTest {
         assertThat(kind.at("/sync/partly-in-effect").asInt()).isEqualTo(1);
         assertThat(kind.findValuesAsText("description")).containsExactly("In Rome");
         assertThat(kind.path("targets").findValuesAsText("name")).hasSize(8).contains("umbrella");
+    }
+
+    @Test
+    void backendWithAnOlderRevisionIsNotInSync() {
+        JsonNode acme = get("admin", "/api/v1/targets/acme");
+        assertThat(acme.at("/state/sync").asText()).isEqualTo("pending");
+        assertThat(get("admin", "/api/v1/targets?sync=in-sync").path("targets")).isEmpty();
+
+        report(
+                "system",
+                "/system/targets/target[name=acme]/state/applied-revision",
+                "'" + acme.path("revision").asText() + "'");
+
+        assertThat(get("admin", "/api/v1/targets?sync=in-sync").path("targets")).hasSize(1);
     }
 
     @Test

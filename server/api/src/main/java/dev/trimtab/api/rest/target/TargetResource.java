@@ -2,7 +2,6 @@ package dev.trimtab.api.rest.target;
 
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-import static dev.trimtab.api.rest.http.Dtos.raw;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +14,7 @@ import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.targets.ResourceUrlDto;
 import dev.trimtab.contract.targets.TargetDto;
 import dev.trimtab.contract.targets.TargetListDto;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -28,8 +28,10 @@ import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The targets: {@code /api/v1/targets}. */
 public record TargetResource(Configurations configurations, ReadService reads) {
@@ -93,10 +95,8 @@ public record TargetResource(Configurations configurations, ReadService reads) {
             return _ -> true;
         }
         List<String> wanted = call.query().words("sync", SYNC);
-        return target -> reads.observed(call.principal(), TargetOperations.path(target))
-                .filter(state -> wanted.contains(Json.read(state.getBytes(StandardCharsets.UTF_8))
-                        .path("sync")
-                        .asText()))
+        return target -> state(call, target)
+                .filter(state -> wanted.contains(state.path("sync").asText()))
                 .isPresent();
     }
 
@@ -118,8 +118,31 @@ public record TargetResource(Configurations configurations, ReadService reads) {
         configurations
                 .find(call.query(), call.principal(), TargetId.SYSTEM)
                 .ifPresent(system -> addSettings(system, entry, body));
-        reads.observed(call.principal(), entry).ifPresent(state -> body.set("state", raw(state)));
+        state(call, id(seen)).ifPresent(state -> body.set("state", state));
         return body;
+    }
+
+    /** The reported state follows a commit with a delay. Meanwhile a backend with an older revision is pending. */
+    private Optional<JsonNode> state(Call<?> call, TargetId target) {
+        long newest = reads.find(call.principal(), Action.READ, target)
+                .map(seen -> seen.revision().value())
+                .orElse(0L);
+        return reads.observed(call.principal(), TargetOperations.path(target)).map(text -> {
+            JsonNode state = Json.read(text.getBytes(StandardCharsets.UTF_8));
+            Stream.concat(Stream.of(state), state.path("backend").valueStream())
+                    .filter(one -> isInSync(one)
+                            && !one.has("observe-only")
+                            && one.path("applied-revision").asLong(newest) < newest)
+                    .flatMap(behind -> Stream.of(behind, state))
+                    .filter(TargetResource::isInSync)
+                    .toList()
+                    .forEach(one -> ((ObjectNode) one).put("sync", "pending"));
+            return state;
+        });
+    }
+
+    private static boolean isInSync(JsonNode state) {
+        return state.path("sync").asText().equals("in-sync");
     }
 
     private static void addSettings(VisibleTarget system, Path entry, ObjectNode json) {
