@@ -422,7 +422,13 @@ final class BackendController implements Controller {
             turn.end();
             return;
         }
-        hold.begin(isRestored, shared.store().applied(id).isPresent() || sent.mayHave(Revision.NONE.next()));
+        boolean mayHaveChanges = sent.mayHave(Revision.NONE.next());
+        hold.begin(
+                isRestored,
+                shared.store().applied(id).isPresent() || mayHaveChanges,
+                () -> !mayHaveChanges
+                        && !context.correctsDrift()
+                        && shared.log().isAddedByUndo(id.target()));
         try (Backend backend = connect()) {
             reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);
         }

@@ -100,6 +100,27 @@ class LookingFirstTest {
         assertThat(router.device().configuration()).isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1400", "1500"})
+    void undoOfARemovalHoldsADeviceThatHasChanged(String mtu) {
+        router.importAll();
+        router.setting("drift", "'report'");
+        CommitResult removal =
+                router.server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse(ConfiguredRouter.ENTRY)));
+        await().until(() -> router.server.store().records("locations/").isEmpty());
+        router.device().configure(PORT + "/mtu", mtu);
+
+        router.server.service().rollbacks().rollBack(TestServer.ADMIN, removal.index(), "", false);
+        String expected = mtu.equals("1500") ? "in-sync" : "held since the undo of its removal";
+        router.awaitState(expected);
+        router.restart();
+
+        router.awaitState(expected);
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo(mtu);
+        router.southbound.correct(TestServer.ADMIN, ROUTER, false);
+        await().until(() -> router.device().at(PORT + "/mtu").equals("1500"));
+    }
+
     @Test
     void removedTargetLeavesNoHold() {
         router.southbound.holdAll();

@@ -18,6 +18,7 @@ import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ public final class Hold {
 
     /** The same for a device that is observed, or was. */
     private static final String WAS_OBSERVED = "observed";
+
+    /** The same for a device whose target an undo has brought back. */
+    private static final String WAS_REMOVED = "removed";
 
     /** Comes before the stored location of a device that has not been compared since a migration. */
     private static final String MIGRATED = "migrated ";
@@ -53,6 +57,7 @@ public final class Hold {
         RESTORE(Cause.RESTORE, "the restore"),
         NEW_ADDRESS(Cause.NEW_ADDRESS, "its new address"),
         OBSERVED(Cause.OBSERVED, "the switch to managing it"),
+        UNDONE_REMOVAL(Cause.OTHER, "the undo of its removal"),
         MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import");
 
@@ -88,13 +93,15 @@ public final class Hold {
      * Reads the records, before the backend is connected.
      *
      * @param hasGotChanges whether anything was sent to it at an earlier address
+     * @param isBack whether an undo has brought its target back, and what was changed meanwhile has to stay
      */
-    public synchronized void begin(boolean isRestored, boolean hasGotChanges) {
+    public synchronized void begin(boolean isRestored, boolean hasGotChanges, BooleanSupplier isBack) {
         String trusted = isObserved
                 ? WAS_OBSERVED
                 : locations
                         .get(id)
-                        .filter(last -> hasGotChanges || last.equals(WAS_OBSERVED))
+                        .or(() -> Optional.of(WAS_REMOVED).filter(_ -> isBack.getAsBoolean()))
+                        .filter(last -> hasGotChanges || last.equals(WAS_OBSERVED) || last.equals(WAS_REMOVED))
                         .orElse(location);
         locations.put(id, trusted);
         if (!isRestored) {
@@ -107,6 +114,8 @@ public final class Hold {
             reason = Reason.RESTORE;
         } else if (trusted.equals(WAS_OBSERVED)) {
             reason = Reason.OBSERVED;
+        } else if (trusted.equals(WAS_REMOVED)) {
+            reason = Reason.UNDONE_REMOVAL;
         } else if (trusted.equals(MIGRATED + location)) {
             reason = Reason.MIGRATION;
         } else if (!trusted.equals(location)) {
@@ -184,9 +193,13 @@ public final class Hold {
 
     /** Ends the hold of a backend whose systems are the same at any address. */
     public synchronized void trustAddress() {
-        if (reason == Reason.NEW_ADDRESS) {
+        if (mayBeAnotherDevice()) {
             release();
         }
+    }
+
+    private boolean mayBeAnotherDevice() {
+        return reason == Reason.NEW_ADDRESS || reason == Reason.UNDONE_REMOVAL;
     }
 
     /**
@@ -200,7 +213,7 @@ public final class Hold {
                 || (found.unfit().isEmpty()
                         && uses(Stream.concat(found.differences(), found.others().stream()))
                         && found.isConclusive());
-        if (reason == Reason.NEW_ADDRESS
+        if (mayBeAnotherDevice()
                 && differences > 0
                 && found.others().isEmpty()
                 && found.differences().allMatch(edit -> edit.before() == null)) {

@@ -52,6 +52,14 @@ public final class ChangeLog {
         }
     }
 
+    /** Whether the undo of its removal has added the target, with a configuration. */
+    public boolean isAddedByUndo(TargetId target) {
+        return transaction(earlierTargets.addedBy(target))
+                .map(one -> one.targets().get(target))
+                .filter(change -> change.lineage().isUndo())
+                .isPresent();
+    }
+
     public Revision previous(TargetId target, Revision revision) {
         return store.jumps().revisions(target).previous(revision);
     }

@@ -458,7 +458,7 @@ public final class StateReport {
         if (additions > 0) {
             drift.put("additions", additions);
         }
-        put(new Edit.Put(state.child("drift"), json(drift), null), sync(sync));
+        put(new Edit.Put(state.child("drift"), json(drift), null), sync(sync), contact());
     }
 
     /** Whether the last comparison found differences. */
