@@ -148,14 +148,18 @@ value:
                 if: .value.health == "failed"
                 raise:
                   error: {type: 'https://trimtab.dev/problems/not-installed', status: 502, title: The chart cannot be installed, detail: '${ .value.message }'}
+            - readProxy:
+                call: trimtab.get
+                with: {target: '${ $context.request.target }', path: '${ $context.site + "/proxy" }'}
+                export: {as: '$context + {via: (if .value then "://via-\(.value)@" else "://" end)}'}
             # The charts have no readiness probes, so ready pods prove nothing.
             - askUserPlane:
                 call: trimtab.probe
-                with: {target: '${ $context.request.target }', url: '${ $context.endpoints.userPlaneEndpoint }', within: '${ $settings.within }'}
+                with: {target: '${ $context.request.target }', url: '${ $context.endpoints.userPlaneEndpoint | sub("://"; $context.via) }', within: '${ $settings.within }'}
             - askCore:
                 if: $context.kind == "core"
                 call: trimtab.probe
-                with: {target: '${ $context.request.target }', url: '${ $context.endpoints.coreEndpoint + "/v1/network-slice" }', within: '${ $settings.within }'}
+                with: {target: '${ $context.request.target }', url: '${ $context.endpoints.coreEndpoint + "/v1/network-slice" | sub("://"; $context.via) }', within: '${ $settings.within }'}
             - readSlice:
                 call: trimtab.get
                 with: {target: '${ $context.request.target }', path: '${ $context.slice }'}

@@ -14,6 +14,7 @@ export interface Tested {
   protocol?: Protocol;
   url?: string;
   credentials?: string;
+  proxy?: string;
   backend?: string;
 }
 

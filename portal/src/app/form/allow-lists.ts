@@ -15,7 +15,7 @@ export interface Need {
 }
 
 /** What must be allowed for the value of a field to work; nothing if no list is about it. */
-export function needOf(target: string, hint: Hint | undefined, text: string): Need | undefined {
+export function needOf(target: string, hint: Hint | undefined, text: string, proxy?: string): Need | undefined {
   const entry = entryOf(TARGETS, ['name'], { name: target });
   if (text && hint?.pick === 'credentials' && target !== SYSTEM) return { list: descend(entry, 'adapter-access/credentials'), value: text };
   if (!text || !hint?.calls) return undefined;
@@ -23,7 +23,7 @@ export function needOf(target: string, hint: Hint | undefined, text: string): Ne
   if (!named && target === SYSTEM) return undefined;
   const list = named ? near(named, entry) : descend(entry, 'adapter-access/host');
   const value = list.at(-1)!.name === 'repository' || hint.calls['is-host'] ? text : hostOf(text);
-  return value ? { list, value } : undefined;
+  return value ? { list, value: proxy ? `via-${proxy}@${value}` : value } : undefined;
 }
 
 /** The lists of what the server and its adapters may call and use. */

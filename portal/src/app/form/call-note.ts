@@ -67,7 +67,12 @@ export class CallNote {
 
   protected readonly attempt = new Attempt();
   private readonly target = computed(() => this.spot().target);
-  protected readonly need = computed(() => needOf(this.target(), this.hint(), this.text()));
+  private readonly finding = resource({
+    params: () => ({ spot: this.spot(), text: this.text(), hint: this.hint(), view: this.basket.view() }),
+    loader: ({ params: { spot, hint, text } }) => this.hinted.proxy(spot, hint, text).catch(() => ''),
+  });
+  private readonly proxy = latest(this.finding);
+  protected readonly need = computed(() => needOf(this.target(), this.hint(), this.text(), this.proxy()));
   private readonly adding = resource({
     params: () => (this.session.isAdministrator() ? { need: this.need(), view: this.basket.view() } : undefined),
     loader: async ({ params: { need } }) => (need ? this.lists.adding([need]).catch(() => []) : []),
@@ -89,9 +94,10 @@ export class CallNote {
       return this.trials.connection(target, { protocol, backend }, spot.typed);
     }
     const [credentials] = await this.hinted.texts(spot, calls.credentials);
-    const needs = [this.need(), needOf(spot.target, { pick: 'credentials' }, credentials)].filter(need => !!need);
+    const proxy = await this.hinted.proxy(spot, this.hint(), text);
+    const needs = [needOf(spot.target, this.hint(), text, proxy), needOf(spot.target, { pick: 'credentials' }, credentials)].filter(need => !!need);
     const operations = spot.target === SYSTEM ? spot.typed : this.isAllowing() ? await this.lists.adding(needs) : [];
     const url = protocol === 'http' ? text.replace(/\/+$/, '') + (calls['test-path'] ?? '') : text || undefined;
-    return this.trials.connection(spot.target, { protocol, url, credentials }, operations);
+    return this.trials.connection(spot.target, { protocol, url, credentials, proxy: proxy || undefined }, operations);
   };
 }

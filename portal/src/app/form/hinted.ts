@@ -9,6 +9,7 @@ import { FoundNode, ModelId, Schemas } from '../api/schemas';
 import { Session } from '../api/session';
 import { CREDENTIALS, SYSTEM, Targets } from '../api/targets';
 import { brief } from '../model/names';
+import { hostOf } from '../model/guide';
 import { formatPath, parsePath, Path, schemaPath } from '../model/path';
 import { relative, valueIn } from '../model/relative';
 import { Hint, PathKind, Schema } from '../model/schema';
@@ -113,6 +114,13 @@ export class Hinted {
     const key = other.at(-2)?.keys[other.at(-1)!.name];
     const { value } = valueIn(typed, other) ?? { value: key ?? (await this.configurations.find(target, other, this.basket.view())) };
     return value === undefined ? [] : [value].flat().map(String);
+  }
+
+  /** The proxy that the URL of a field is behind; empty for none. */
+  async proxy(spot: Spot, hint: Hint | undefined, url: string): Promise<string> {
+    const [proxy = ''] = await this.texts(spot, hint?.calls?.proxy);
+    const direct = proxy ? await this.texts(spot, hint?.calls?.['no-proxy']) : [];
+    return direct.includes(hostOf(url)?.replace(/:\d+$|[[\]]/g, '') ?? '') ? '' : proxy;
   }
 
   /** Each once. */

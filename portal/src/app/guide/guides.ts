@@ -236,11 +236,17 @@ export class Guides {
   }
 
   /** Lets the server use the hosts and credentials of the answers, if this person may decide that. */
-  private allowing({ target, asked }: Prepared, answers: Answers): Promise<Operation[]> {
+  private async allowing(prepared: Prepared, answers: Answers): Promise<Operation[]> {
+    const { target, parent, asked } = prepared;
     const needs = asked.flatMap(({ question, field }) =>
-      urlsIn(answers[question.name]).map(text => needOf(target, question.host ? { calls: {} } : field.schema['x-hint'], text)),
+      urlsIn(answers[question.name]).map(async text => {
+        const hint = field.schema['x-hint'];
+        const leaf = hint?.calls?.proxy && question.path ? placeOf(question.path, parent, answers) : undefined;
+        const proxy = leaf && (await this.hinted.proxy({ target, leaf, typed: this.tentative(prepared, answers).operations }, hint, text));
+        return needOf(target, question.host ? { calls: {} } : hint, text, proxy);
+      }),
     );
-    return this.lists.adding(needs.filter(need => !!need));
+    return this.lists.adding((await Promise.all(needs)).filter(need => !!need));
   }
 }
 

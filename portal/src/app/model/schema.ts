@@ -113,7 +113,7 @@ export interface Hint {
   'needs-members'?: boolean;
   'not-copied'?: boolean;
   'next-free'?: { length?: number };
-  calls?: { 'allow-list'?: string; 'is-host'?: boolean; protocol?: Protocol; 'test-path'?: string; credentials?: string };
+  calls?: { 'allow-list'?: string; 'is-host'?: boolean; protocol?: Protocol; 'test-path'?: string; credentials?: string; proxy?: string; 'no-proxy'?: string };
 }
 
 /** What a test of a connection speaks. */

@@ -12,6 +12,7 @@ paths:
         - {name: protocol, in: query, description: The protocol to test. A backend is tested with the protocol of its connection., schema: {type: string, enum: [http, kubernetes, git, gnmi, netconf], default: http}}
         - {name: url, in: query, description: 'The address. Not for gnmi, and a kubeconfig can give it.', schema: {type: string, maxLength: 2048}}
         - {name: credentials, in: query, description: Their name. For kubernetes and git., schema: {type: string}}
+        - {name: proxy, in: query, description: The proxy that the address is behind. For http and kubernetes., schema: {type: string, maxLength: 63}}
         - {name: backend, in: query, description: For gnmi and netconf. Without it the target's connection., schema: {type: string}}
         - {$ref: '#/components/parameters/change-set'}
       requestBody: *tried-out

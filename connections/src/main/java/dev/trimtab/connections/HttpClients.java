@@ -1,5 +1,6 @@
 package dev.trimtab.connections;
 
+import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,12 +25,26 @@ public final class HttpClients implements AutoCloseable {
     /** For clients whose requests have a timeout of their own. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    private final Proxies proxies;
     private @Nullable HttpClient shared;
     private boolean isClosed;
 
+    public HttpClients() {
+        this(Proxies.NONE);
+    }
+
+    public HttpClients(Proxies proxies) {
+        this.proxies = proxies;
+    }
+
     /** A client with {@code tls}, or without it with the JDK's defaults. */
     public static HttpClient create(Duration connectTimeout, Optional<SSLContext> tls) {
-        return builder(connectTimeout, tls).build();
+        return create(connectTimeout, tls, Proxies.NONE);
+    }
+
+    /** The same, also for addresses behind these proxies. */
+    public static HttpClient create(Duration connectTimeout, Optional<SSLContext> tls, Proxies proxies) {
+        return builder(connectTimeout, tls).proxy(proxies.selector()).build();
     }
 
     /** The same, but it uses no proxy that the JVM's options name. */
@@ -55,10 +70,10 @@ public final class HttpClients implements AutoCloseable {
     public HttpResponse<byte[]> send(HttpRequest request, Tls tls, Duration timeout, int bytesMax)
             throws IOException, TimeoutException, InterruptedException {
         Optional<SSLContext> own = tls.ownContext();
-        HttpClient client = own.isEmpty() ? shared() : create(CONNECT_TIMEOUT, own);
+        HttpClient client = own.isEmpty() ? shared() : create(CONNECT_TIMEOUT, own, proxies);
         // Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
         var answer = new FutureTask<>(
-                () -> client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
+                () -> proxies.send(client, request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
         Thread.startVirtualThread(answer);
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -76,7 +91,7 @@ public final class HttpClients implements AutoCloseable {
             throw new IOException("the client is closed");
         }
         if (shared == null) {
-            shared = create(CONNECT_TIMEOUT, Optional.empty());
+            shared = create(CONNECT_TIMEOUT, Optional.empty(), proxies);
         }
         return shared;
     }

@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.http.Answer;
+import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
@@ -27,9 +28,9 @@ record ConnectionCalls(Access access) {
 
     /** One GET without a login. */
     ConnectionOutcome http(URI url) throws BackendRefusedException {
-        access.requireHost(url);
+        access.requireRoute(url);
         String host = url.getAuthority();
-        try (var http = new JsonHttp(HttpPatience.defaults(), Login.NONE)) {
+        try (var http = new JsonHttp(HttpPatience.defaults(), Login.NONE, Authorities.OF_JAVA, access.proxies())) {
             Answer answer = http.send("GET", url, null);
             if (answer.status() == 401 || answer.status() == 403) {
                 return ConnectionOutcome.unclear(host + " answers, and wants a login, which this test does not send");
@@ -54,8 +55,9 @@ record ConnectionCalls(Access access) {
     }
 
     /** Without a server, that of the kubeconfig in the credentials is asked. */
-    ConnectionOutcome kubernetes(@Nullable URI server, @Nullable String credentials) throws BackendRefusedException {
-        KubeConnection connection = KubeConnection.of(access, server, credentials);
+    ConnectionOutcome kubernetes(@Nullable URI server, @Nullable String credentials, @Nullable String proxy)
+            throws BackendRefusedException {
+        KubeConnection connection = KubeConnection.of(access, server, credentials, proxy);
         boolean hasLogin =
                 !connection.token().isEmpty() || !connection.certificate().isEmpty();
         var client = new KubeClient(connection);

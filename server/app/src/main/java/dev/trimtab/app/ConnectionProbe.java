@@ -8,6 +8,8 @@ import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
@@ -46,8 +48,9 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
         var tried = TriedSettings.of(kernel.transactions(), changeSets, call);
         TargetView system = tried.needsOthers() ? kernel.targets().require(TargetId.SYSTEM) : tried.system();
         ConnectionOutcome outcome;
-        try {
-            outcome = test(call.query(), target, system, tried.system());
+        CredentialSource source = name -> credentials.named(name, system);
+        try (var proxies = new Proxies(ProxySettings.in(system, source))) {
+            outcome = test(call.query(), target, system, tried.system(), source, proxies);
         } catch (BackendRefusedException e) {
             outcome = ConnectionOutcome.notTried(e.reason());
         }
@@ -58,34 +61,43 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
     }
 
     /** Uses only {@code system}, which is either {@code wanted} or what is committed. */
-    private ConnectionOutcome test(Query query, TargetId target, TargetView system, TargetView wanted)
+    private ConnectionOutcome test(
+            Query query,
+            TargetId target,
+            TargetView system,
+            TargetView wanted,
+            CredentialSource source,
+            Proxies proxies)
             throws BackendRefusedException {
-        CredentialSource source = name -> credentials.named(name, system);
         String protocol = query.text("protocol", "http");
         String url = query.text("url", "");
         String login = query.text("credentials");
+        String proxy = query.text("proxy");
+        if (proxy != null && !ProxiedUri.isName(proxy)) {
+            throw Json.malformed("proxy must be the name of a proxy");
+        }
         if (url.length() > URL_MAX) {
             throw Json.malformed("url has at most " + URL_MAX + " characters");
         }
-        var calls = new ConnectionCalls(AdapterHost.access(listed(system, target), source));
+        var calls = new ConnectionCalls(AdapterHost.access(listed(system, target), source, proxies));
         return switch (protocol) {
             case "http" -> {
                 refuse(query, protocol, "credentials", "backend");
-                yield calls.http(url(url));
+                yield calls.http(ProxiedUri.of(url(url), proxy));
             }
             case "kubernetes" -> {
                 refuse(query, protocol, "backend");
-                yield calls.kubernetes(url.isEmpty() ? null : url(url), login);
+                yield calls.kubernetes(url.isEmpty() ? null : url(url), login, proxy);
             }
             case "git" -> {
-                refuse(query, protocol, "backend");
+                refuse(query, protocol, "backend", "proxy");
                 yield (target.equals(TargetId.SYSTEM)
                                 ? new ConnectionCalls(AdapterHost.access(repository(system, url, login), source))
                                 : calls)
                         .git(url, login);
             }
             case "gnmi", "netconf" -> {
-                refuse(query, protocol, "url", "credentials");
+                refuse(query, protocol, "url", "credentials", "proxy");
                 String name = query.text("backend", BackendId.DEFAULT);
                 ConnectionSettings settings = backend(wanted, target, name)
                         .filter(one -> backend(system, target, name).equals(Optional.of(one)))
@@ -93,7 +105,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
                 if (settings.netconf() != null) {
                     yield netconf(settings, source);
                 }
-                GnmiProbe.Result result = GnmiProbe.of(settings, source);
+                GnmiProbe.Result result = GnmiProbe.of(settings, source, proxies);
                 yield result.answers()
                         ? ConnectionOutcome.ok(result.message()).withModules(result.modules())
                         : ConnectionOutcome.failed(result.message());

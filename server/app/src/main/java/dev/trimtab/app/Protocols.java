@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Leadership;
@@ -19,6 +20,7 @@ import java.util.function.Function;
 record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connector, AutoCloseable {
     static Protocols of(
             CredentialSource credentials,
+            Proxies proxies,
             int messageBytesMax,
             AdapterHost adapters,
             Leadership leadership,
@@ -26,7 +28,7 @@ record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connec
         Function<TargetId, Optional<LoadedModel>> models =
                 target -> targets.find(target).map(TargetView::model);
         return new Protocols(
-                new GnmiConnector(credentials, messageBytesMax, adapters, models),
+                new GnmiConnector(credentials, proxies, messageBytesMax, adapters, models),
                 new NetconfConnector(credentials, messageBytesMax, leadership, models));
     }
 

@@ -16,6 +16,7 @@ import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.ModelReport;
 import dev.trimtab.core.feed.SystemSection;
@@ -30,6 +31,7 @@ import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.adapter.Adapters;
+import dev.trimtab.southbound.proxy.ProxyHealth;
 import dev.trimtab.store.backup.BackupSchedule;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.store.backup.ScheduledBackups;
@@ -60,6 +62,7 @@ final class Services implements AutoCloseable {
     private final Standby standby;
     private final Targets targets;
     private final ModelReport report;
+    private final Proxies proxies;
     private final Platform platform;
     private final Features features;
 
@@ -86,6 +89,7 @@ final class Services implements AutoCloseable {
         this.standby = standby;
         this.targets = standby.loading().targets();
         this.report = new ModelReport(standby.loading().models(), targets, clock);
+        this.proxies = parts.keep(new Proxies(ProxySettings.committed(targets, credentials())));
         try {
             standby.lead(node.name());
             RaftConfigStore store = standby.store();
@@ -98,6 +102,7 @@ final class Services implements AutoCloseable {
                             store,
                             store.generation(),
                             credentials(),
+                            proxies,
                             store.keyring(),
                             store::confirmLeadership)));
             Southbound southbound = southbound(host, node);
@@ -142,8 +147,8 @@ final class Services implements AutoCloseable {
     }
 
     private Southbound southbound(AdapterHost host, Host node) {
-        var connector = parts.keep(
-                Protocols.of(credentials(), config.limits().messageBytesMax(), host, standby.store(), targets));
+        var connector = parts.keep(Protocols.of(
+                credentials(), proxies, config.limits().messageBytesMax(), host, standby.store(), targets));
         var southbound = new Southbound(
                 standby.store(),
                 targets,
@@ -195,6 +200,7 @@ final class Services implements AutoCloseable {
                         clock),
                 oidc.map(OpenIdConnect::signIns),
                 credentials(),
+                proxies,
                 standby.library(),
                 node.memory(),
                 standby.supervisor(),
@@ -233,6 +239,7 @@ final class Services implements AutoCloseable {
         Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
+        supervise(new ProxyHealth(targets, proxies, clock).controller());
 
         parts.keep(southbound)
                 .start(

@@ -9,6 +9,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
@@ -50,6 +51,7 @@ import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.BackendRecords;
@@ -110,6 +112,7 @@ final class BackendController implements Controller {
             RevisionMarks marks,
 
             UnrestoredTargets unrestored,
+            SystemSection<ProxyList> proxies,
             Holds holds,
 
             Telemetry telemetry,
@@ -139,7 +142,7 @@ final class BackendController implements Controller {
                         .map(view -> view.snapshot().masked(text))
                         .orElse(text));
         this.accounting = new Accounting(report);
-        this.hold = shared.holds().of(id, connection, report);
+        this.hold = shared.holds().of(id, location(), connection.isObserved(), report);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
     }
 
@@ -156,7 +159,19 @@ final class BackendController implements Controller {
     }
 
     /** A backend with a change goes before those that only wait to be compared. */
+    private String location() {
+        return shared.proxies().in(shared.targets()).location(connection);
+    }
+
+    /** Whether its proxy has got another URL since it was made. */
+    boolean hasMoved() {
+        return connection.proxy() != null && !hold.location().equals(location());
+    }
+
     void add(Change change) {
+        if (!connection.isObserved()) {
+            report.committed(change.view().snapshot().revision());
+        }
         backlog.add(change);
         turn.hurry();
     }

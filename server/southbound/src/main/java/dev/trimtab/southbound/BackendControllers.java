@@ -181,15 +181,16 @@ final class BackendControllers {
         if (change.tree() == Change.Tree.INTENDED) {
             of(change.target()).forEach(backend -> backend.add(change));
             if (change.target().equals(TargetId.SYSTEM)) {
-                followMarks();
+                followSystem();
             }
         }
     }
 
-    /** In a new session an adapter gets the whole configuration, and so writes its files by the new marks. */
-    private void followMarks() {
+    /** In a new session an adapter gets the whole configuration, and so writes its files by the new marks. A device that has moved is compared. */
+    private void followSystem() {
         running.values().stream()
-                .filter(present -> !present.secrets().equals(secretsLeftOut(present.settings())))
+                .filter(present -> !present.secrets().equals(secretsLeftOut(present.settings()))
+                        || present.backends().stream().anyMatch(BackendController::hasMoved))
                 .toList()
                 .forEach(present -> restart(present.settings().target()));
     }
@@ -207,7 +208,7 @@ final class BackendControllers {
 
     /** The feed has dropped changes, so each reconciler has to compare configurations. */
     synchronized void missedChanges() {
-        followMarks();
+        followSystem();
         running.forEach((target, present) -> targets.find(target).ifPresent(view -> {
             for (BackendController backend : present.backends()) {
                 backend.backlog().missed(view.snapshot().revision());

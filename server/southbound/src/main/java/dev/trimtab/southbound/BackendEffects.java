@@ -12,6 +12,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.driver.EffectQuery;
+import dev.trimtab.southbound.proxy.ProxyEffects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,21 +25,29 @@ final class BackendEffects implements EffectSource {
     private static final Duration START_WAIT = Duration.ofSeconds(10);
 
     private final Targets targets;
+    private final ProxyEffects proxies;
     private final Function<TargetId, List<BackendController>> controllers;
 
     BackendEffects(Targets targets, Function<TargetId, List<BackendController>> controllers) {
         this.targets = targets;
+        this.proxies = new ProxyEffects(targets);
         this.controllers = controllers;
     }
 
     @Override
     public boolean mayHaveEffects(TargetId target) {
+        if (target.equals(TargetId.SYSTEM)) {
+            return proxies.arePossible();
+        }
         return !targets.backends(target).isEmpty()
                 && controllers.apply(target).stream().anyMatch(BackendController::mayHaveEffects);
     }
 
     @Override
     public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+        if (before.target().equals(TargetId.SYSTEM)) {
+            return proxies.of(before, after);
+        }
         return controllers.apply(before.target()).stream()
                 .filter(backend -> !backend.onlyReleases(lineage))
                 .flatMap(backend -> ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream())

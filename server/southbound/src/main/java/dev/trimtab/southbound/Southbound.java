@@ -44,6 +44,7 @@ import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
@@ -214,6 +215,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 releases,
                 marks,
                 unrestored,
+                ProxyList.section(targets),
                 holds,
                 Telemetry.of(initialSync, reportedLeavesMax),
                 adoption,

@@ -122,6 +122,21 @@ class LookingFirstTest {
     }
 
     @Test
+    void undoOfARemovedConnectionKeepsDrift() {
+        router.importAll();
+        router.setting("drift", "'report'");
+        CommitResult removal = router.server.commit(
+                new Operation.Delete(TargetId.SYSTEM, Path.parse(ConfiguredRouter.ENTRY + "/connection")));
+        router.awaitState("\"none\"");
+        router.device().configure(PORT + "/mtu", "1400");
+
+        router.server.service().rollbacks().rollBack(TestServer.ADMIN, removal.index(), "", false);
+
+        router.awaitState("drifted");
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1400");
+    }
+
+    @Test
     void removedTargetLeavesNoHold() {
         router.southbound.holdAll();
 

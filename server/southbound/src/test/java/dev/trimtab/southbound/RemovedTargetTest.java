@@ -118,7 +118,7 @@ class RemovedTargetTest {
 
             var parts = new Drivers.Parts(context, backend, backlog, 1);
             Hold hold = new Holds(server.store(), server.targets()::backends)
-                    .of(context.id(), context.connection(), report);
+                    .of(context.id(), context.connection().location(), false, report);
             var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
             new Reconciler(
                             parts,

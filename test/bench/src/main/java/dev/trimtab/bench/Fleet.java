@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,20 +66,26 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Adds all devices to a server. Each has its configuration before it is connected, and so gets it in one Set. */
-    void addTo(Client server, boolean hasTelemetry) {
-        setOfAll(server, """
+    void addTo(Client server, boolean hasTelemetry, List<URI> proxies) {
+        IntStream.range(0, proxies.size())
+                .forEach(i -> server.set(
+                        "system",
+                        "/system/proxies",
+                        "{\"proxy\":[{\"name\":\"p%d\",\"url\":\"%s\"}]}".formatted(i, proxies.get(i))));
+        setOfAll(server, _ -> """
             "model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}]""");
         each(i -> server.addEntries("d" + i, 0, ENTRIES));
-        setOfAll(server, """
-            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b}""".formatted(process.port(), hasTelemetry));
+        setOfAll(server, i -> """
+            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":%b%s}""".formatted(
+                process.port(), hasTelemetry, proxies.isEmpty() ? "" : ",\"proxy\":\"p" + i % proxies.size() + '"'));
     }
 
-    private void setOfAll(Client server, String members) {
+    private void setOfAll(Client server, IntFunction<String> members) {
         server.set(
                 "system",
                 "/system/targets",
                 IntStream.range(0, size)
-                        .mapToObj(i -> "{\"name\":\"d" + i + "\"," + members + "}")
+                        .mapToObj(i -> "{\"name\":\"d" + i + "\"," + members.apply(i) + "}")
                         .collect(Collectors.joining(",", "{\"target\":[", "]}")));
     }
 

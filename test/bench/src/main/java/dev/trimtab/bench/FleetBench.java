@@ -4,6 +4,7 @@ import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
  * What many devices cost, each with TLS and 200 leaves: on one server, with telemetry, and when a cluster loses its leader.
  *
  * <p>The property {@code bench.devices} says how many, 10,000 if it is not set. A tenth of them comes first, to show how each figure grows.
- * Names have the size, as in {@code fleet.1000.server.idle}. Only the tenth runs with telemetry.
+ * Names have the size, as in {@code fleet.1000.server.idle}. Only the tenth runs with telemetry, and behind proxies.
  */
 final class FleetBench {
     private static final int DEVICES = Integer.getInteger("bench.devices", 10_000);
@@ -85,6 +86,10 @@ final class FleetBench {
             if (size < DEVICES && isAsked.test(prefix(size) + "telemetry.")) {
                 telemetry(fleet, place.resolve("telemetry")).forEach(show);
             }
+            if (size < DEVICES && isAsked.test(prefix(size) + "proxies.")) {
+                ProxyBench.rows(prefix(size) + "proxies.", fleet, place.resolve("proxies"))
+                        .forEach(show);
+            }
             if (isAsked.test(prefix(size) + "fail-over.")) {
                 failOver(fleet, place.resolve("cluster")).forEach(show.andThen(rows::add));
             }
@@ -99,7 +104,7 @@ final class FleetBench {
         double change;
         try (ServerProcess server = Processes.server(place, fleet.serverSettings());
                 var client = new Client(server)) {
-            fill(fleet, server, false);
+            fill(fleet, server, false, List.of());
             change = medianSeconds(round -> client.setLeafOfAll(fleet.size(), "round " + round));
             rows.add(row(
                     "server.connections",
@@ -128,7 +133,7 @@ final class FleetBench {
     private static List<Row> telemetry(Fleet fleet, Path place) {
         try (ServerProcess server = Processes.server(place, fleet.serverSettings());
                 var rest = new AdminClient(server)) {
-            fill(fleet, server, true);
+            fill(fleet, server, true, List.of());
             IntStream.range(0, fleet.size())
                     .mapToObj(i -> "/api/v1/targets/d%d/data?content=state&path=/counter%%5Bn=%d%%5D"
                             .formatted(i, FleetDevices.COUNTERS - 1))
@@ -176,7 +181,7 @@ final class FleetBench {
         try (var cluster = new LocalCluster(place, NODES, launcher(fleet))) {
             int leader = cluster.create().awaitReady();
             Processes.addFlatModel(cluster.process(leader));
-            fill(fleet, cluster.process(leader), false);
+            fill(fleet, cluster.process(leader), false, List.of());
             ServerProcess follower = cluster.process(leader % NODES + 1);
             try (var client = new Client(follower);
                     var rest = new AdminClient(follower)) {
@@ -231,11 +236,11 @@ final class FleetBench {
         };
     }
 
-    private static void fill(Fleet fleet, ServerProcess server, boolean hasTelemetry) {
+    static void fill(Fleet fleet, ServerProcess server, boolean hasTelemetry, List<URI> proxies) {
         try (var client = new Client(server);
                 var rest = new AdminClient(server)) {
             long written = fleet.counts().writes();
-            fleet.addTo(client, hasTelemetry);
+            fleet.addTo(client, hasTelemetry, proxies);
             await(() -> fleet.counts().writes() >= written + fleet.size() && isInSync(fleet, rest));
         }
     }

@@ -122,7 +122,8 @@ record NetconfBench(Path folder) {
                         null,
                         DeviceProfile.STANDARD,
                         NetconfSettings.of("standard", _ -> Optional.empty()),
-                        ConnectionSettings.Telemetry.ALL),
+                        ConnectionSettings.Telemetry.ALL,
+                        null),
                 news::countDown);
         news.await();
         return backend;

@@ -85,7 +85,7 @@ final class Processes {
         }
     }
 
-    private static Path home() {
+    static Path home() {
         return Path.of(Objects.requireNonNull(System.getProperty("trimtab.home"), "run the bench as ./trimtab bench"));
     }
 

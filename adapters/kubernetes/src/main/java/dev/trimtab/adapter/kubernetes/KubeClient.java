@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.connections.proxy.ProxyBridge;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -26,6 +28,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +59,7 @@ public final class KubeClient implements AutoCloseable {
         try {
             this.client = new KubernetesClientBuilder()
                     .withConfig(config(connection))
-                    .withHttpClientFactory(httpClients(connection.tls().ownContext()))
+                    .withHttpClientFactory(httpClients(connection.tls().ownContext(), connection.bridge()))
                     .build();
         } catch (KubernetesClientException | IllegalArgumentException _) {
             throw new BackendRefusedException("the certificates or the key for " + connection + " cannot be read");
@@ -65,7 +68,7 @@ public final class KubeClient implements AutoCloseable {
 
     private static Config config(KubeConnection connection) {
         Config config = Config.empty();
-        config.setMasterUrl(connection.server().toString());
+        config.setMasterUrl(ProxiedUri.atSite(connection.server()).toString());
         if (!connection.token().isEmpty()) {
             config.setOauthToken(connection.token());
         }
@@ -78,11 +81,14 @@ public final class KubeClient implements AutoCloseable {
     }
 
     /** A redirect could lead to a host that is not allowed. The library's own TLS would also trust the JDK's CA certificates. */
-    private static JdkHttpClientFactory httpClients(Optional<SSLContext> tls) {
+    private static JdkHttpClientFactory httpClients(Optional<SSLContext> tls, @Nullable ProxyBridge bridge) {
         return new JdkHttpClientFactory() {
             @Override
             protected void additionalConfig(HttpClient.Builder builder) {
                 tls.ifPresent(builder.followRedirects(HttpClient.Redirect.NEVER)::sslContext);
+                if (bridge != null) {
+                    builder.proxy(ProxySelector.of(bridge.address()));
+                }
             }
         };
     }
@@ -248,7 +254,7 @@ public final class KubeClient implements AutoCloseable {
         try {
             return request.get();
         } catch (KubernetesClientException e) {
-            throw KubeErrors.of(connection.server(), doing, e);
+            throw KubeErrors.of(connection, doing, e);
         }
     }
 

@@ -7,8 +7,12 @@ import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.connections.proxy.ProxyBridge;
+import dev.trimtab.connections.proxy.ProxyException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,27 +21,46 @@ import org.jspecify.annotations.Nullable;
  * @param caCertificates PEM
  * @param certificate PEM of the client's certificate
  * @param key PEM of its private key
+ * @param bridge null unless the server is behind a proxy
  */
-public record KubeConnection(URI server, String caCertificates, String token, String certificate, String key) {
+public record KubeConnection(
+        URI server,
+        String caCertificates,
+        String token,
+        String certificate,
+        String key,
+        @Nullable ProxyBridge bridge) {
+    public KubeConnection(URI server, String caCertificates, String token, String certificate, String key) {
+        this(server, caCertificates, token, certificate, key, null);
+    }
+
     /**
      * Reads credentials. They have either a file {@code kubeconfig}, or {@code ca.crt} with {@code token} or with {@code tls.crt}
      * and {@code tls.key}. Source: ADR 31.
      *
      * @param server replaces the server of a kubeconfig
      * @param credentials their name; null for no login
+     * @param proxy its name; null for none
      * @throws BackendRefusedException for a host or credentials that are not allowed, and for files that cannot be used
      */
-    public static KubeConnection of(Access access, @Nullable URI server, @Nullable String credentials)
+    public static KubeConnection of(
+            Access access, @Nullable URI server, @Nullable String credentials, @Nullable String proxy)
             throws BackendRefusedException {
-        KubeConnection connection;
         try {
-            connection = read(server, credentials == null ? null : access.login(credentials));
-        } catch (CredentialsException e) {
-            throw new BackendRefusedException(e.getMessage());
+            KubeConnection direct = read(server, credentials == null ? null : access.login(credentials));
+            URI address = ProxiedUri.of(direct.server, proxy);
+            access.requireRoute(address);
+            direct.requireSafeLogin();
+            return new KubeConnection(
+                    address,
+                    direct.caCertificates,
+                    direct.token,
+                    direct.certificate,
+                    direct.key,
+                    access.proxies().bridge(address).orElse(null));
+        } catch (CredentialsException | ProxyException e) {
+            throw new BackendRefusedException(String.valueOf(e.getMessage()));
         }
-        access.requireHost(connection.server);
-        connection.requireSafeLogin();
-        return connection;
     }
 
     private static KubeConnection read(@Nullable URI server, @Nullable Credentials files)
@@ -73,6 +96,11 @@ public record KubeConnection(URI server, String caCertificates, String token, St
             throw new BackendRefusedException(
                     "the token for " + server + " has spaces or characters that are not ASCII");
         }
+    }
+
+    /** Why the proxy has failed to reach the server. */
+    Optional<String> proxyProblem() {
+        return Optional.ofNullable(bridge).flatMap(one -> one.problem(server));
     }
 
     Tls tls() {

@@ -7,16 +7,20 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Optional;
 
 /** Turns the client library's exceptions into sentences with the API server's own words. */
 final class KubeErrors {
     private KubeErrors() {}
 
     /** @param doing such as "listing secrets" */
-    static BackendException of(URI server, String doing, KubernetesClientException failure) {
+    static BackendException of(KubeConnection connection, String doing, KubernetesClientException failure) {
         int code = failure.getCode();
-        if (code <= 0) {
-            return new BackendUnavailableException(server + " cannot be reached: " + cause(failure), failure);
+        URI server = connection.server();
+        Optional<String> ofProxy = connection.proxyProblem();
+        if (code <= 0 || (code == 502 && ofProxy.isPresent())) {
+            return new BackendUnavailableException(
+                    server + " cannot be reached: " + ofProxy.orElseGet(() -> cause(failure)), failure);
         }
         String message =
                 failure.getStatus() == null ? null : failure.getStatus().getMessage();

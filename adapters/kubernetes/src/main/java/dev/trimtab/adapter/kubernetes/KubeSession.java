@@ -16,9 +16,9 @@ public final class KubeSession implements AutoCloseable {
     }
 
     /** Checks the allow-lists and reads the files at each call; see {@link KubeConnection#of}. The session closes the client. */
-    public synchronized KubeClient client(@Nullable String server, @Nullable String credentials)
+    public synchronized KubeClient client(@Nullable String server, @Nullable String credentials, @Nullable String proxy)
             throws BackendRefusedException {
-        KubeConnection connection = KubeConnection.of(access, server == null ? null : uri(server), credentials);
+        KubeConnection connection = KubeConnection.of(access, server == null ? null : uri(server), credentials, proxy);
         if (client == null || !client.connection().equals(connection)) {
             close();
             client = new KubeClient(connection);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.document.KubernetesYaml;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -93,7 +94,12 @@ final class Kubeconfig {
                 .put("kind", "Config")
                 .put("current-context", "trimtab");
         add(root, "context").put("cluster", "trimtab").put("user", "trimtab");
-        add(root, "cluster").put("server", connection.server().toString()).put(CA, encode(connection.caCertificates()));
+        ObjectNode cluster = add(root, "cluster")
+                .put("server", ProxiedUri.atSite(connection.server()).toString())
+                .put(CA, encode(connection.caCertificates()));
+        if (connection.bridge() != null) {
+            cluster.put("proxy-url", connection.bridge().url().toString());
+        }
         add(root, "user")
                 .put("token", connection.token())
                 .put(CERTIFICATE, encode(connection.certificate()))

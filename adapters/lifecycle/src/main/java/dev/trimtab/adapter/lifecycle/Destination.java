@@ -1,7 +1,11 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kubernetes.KubeClient;
+import dev.trimtab.adapter.kubernetes.KubeSession;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param method {@code helm}, {@code fleet} or {@code git}
  * @param apiServer of the cluster; with Fleet, of the manager
  * @param credentials for that API server
+ * @param proxy that it is behind
  * @param fleet null unless the method is Fleet
  * @param repo null unless the method is Git
  */
@@ -19,6 +24,7 @@ record Destination(
         String method,
         @Nullable String apiServer,
         @Nullable String credentials,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String proxy,
         @Nullable Workspace fleet,
         @Nullable Repo repo) {
     /** The {@link #place} of the method {@code helm}. */
@@ -44,6 +50,7 @@ record Destination(
                 method,
                 server.path("api-server").textValue(),
                 server.path("credentials").textValue(),
+                server.path("proxy").textValue(),
                 manager == null
                         ? null
                         : new Workspace(
@@ -69,6 +76,10 @@ record Destination(
             return "the Fleet manager '" + fleet.manager() + "' (" + fleet.namespace() + ")";
         }
         return repo == null ? HELM : "the Config Repo '" + repo.name() + "' (" + repo.folder() + ")";
+    }
+
+    KubeClient client(KubeSession session) throws BackendRefusedException {
+        return session.client(apiServer, credentials, proxy);
     }
 
     boolean hasApiServer() {

@@ -124,7 +124,7 @@ final class FleetManager {
     }
 
     private KubeClient client() throws BackendRefusedException {
-        return session.client(destination.apiServer(), destination.credentials());
+        return destination.client(session);
     }
 
     private Duration pass() {

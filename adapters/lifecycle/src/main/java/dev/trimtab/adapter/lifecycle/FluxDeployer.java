@@ -53,7 +53,7 @@ final class FluxDeployer implements Deployer {
         if (destination.hasApiServer()) {
             try {
                 read(
-                        session.client(destination.apiServer(), destination.credentials()),
+                        destination.client(session),
                         ledger,
                         releases,
                         statuses,

@@ -62,7 +62,7 @@ final class HelmDeployer implements Deployer {
 
     @Override
     public Observation converge(Destination destination, List<ReleaseSpec> releases) throws BackendException {
-        KubeClient client = session.client(destination.apiServer(), destination.credentials());
+        KubeClient client = destination.client(session);
         ReleaseLedger.At ledger = shared.ledger().at(owner.cluster(), destination);
         collectJob(); // before anything is read, so that what is read has the job's result
         Set<String> labelled = HelmSecrets.labelled(client, owner);

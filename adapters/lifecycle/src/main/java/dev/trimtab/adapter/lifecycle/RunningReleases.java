@@ -54,8 +54,7 @@ record RunningReleases(Shared shared) {
             return running;
         }
         try (var session = new KubeSession(shared.access())) {
-            KubeClient client = session.client(
-                    plan.destination().apiServer(), plan.destination().credentials());
+            KubeClient client = plan.destination().client(session);
             for (ReleaseSpec release : releases) {
                 running.put(release.id(), HelmSecrets.read(client, release.id()));
             }

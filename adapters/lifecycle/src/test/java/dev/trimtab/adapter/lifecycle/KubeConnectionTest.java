@@ -37,7 +37,7 @@ final class KubeConnectionTest {
                 .isEqualTo(new KubeConnection(URI.create("https://lab.example.org:6443"), "ca", "t0ken", "", ""));
         assertThat(connection.toString()).doesNotContain("t0ken");
         Files.writeString(folder.resolve("credentials/lab/kubeconfig"), connection.toKubeconfig());
-        assertThat(KubeConnection.of(RunningAdapter.context(folder).access(), null, "lab"))
+        assertThat(KubeConnection.of(RunningAdapter.context(folder).access(), null, "lab", null))
                 .isEqualTo(connection);
     }
 
@@ -102,6 +102,6 @@ final class KubeConnectionTest {
                 users: [{name: me, user: {%s}}]
                 """.formatted(cluster, user));
         return KubeConnection.of(
-                RunningAdapter.context(folder).forbid("other.example.org").access(), null, "lab");
+                RunningAdapter.context(folder).forbid("other.example.org").access(), null, "lab", null);
     }
 }

@@ -42,7 +42,7 @@ public final class OcuduAdapter implements Adapter {
                 .orElse(Authorities.OF_JAVA);
         return new ObjectsBackend(
                 new RadioTranslation(),
-                new RadioClient(authorities),
+                new RadioClient(authorities, context.access().proxies()),
                 ObjectsSettings.defaults(),
                 context,
                 ObjectsSettings.forgotten(settings));

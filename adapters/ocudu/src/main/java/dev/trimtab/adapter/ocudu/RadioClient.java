@@ -14,6 +14,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.proxy.Proxies;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
@@ -33,14 +34,21 @@ final class RadioClient implements SystemClient {
     private static final String NO_ACTIVE_CELL = "failed to be applied";
 
     private final HttpClient http;
+    private final Proxies proxies;
     private final Map<URI, Station> stations = new ConcurrentHashMap<>();
     /** The connection over which each policy was accepted last. */
     private final Map<ObjectKey, Long> sentOver = new ConcurrentHashMap<>();
 
     private volatile @Nullable ClientContext context;
 
-    RadioClient(Authorities authorities) {
-        http = HttpClients.create(HttpClients.CONNECT_TIMEOUT, authorities.context());
+    RadioClient(Authorities authorities, Proxies proxies) {
+        this.proxies = proxies;
+        http = HttpClients.create(HttpClients.CONNECT_TIMEOUT, authorities.context(), proxies);
+    }
+
+    @Override
+    public boolean usesProxies() {
+        return true;
     }
 
     @Override
@@ -180,7 +188,10 @@ final class RadioClient implements SystemClient {
         return stations.computeIfAbsent(
                 address,
                 _ -> new Station(
-                        http, address, () -> Objects.requireNonNull(context).changed(address)));
+                        http,
+                        proxies,
+                        address,
+                        () -> Objects.requireNonNull(context).changed(address)));
     }
 
     @Override

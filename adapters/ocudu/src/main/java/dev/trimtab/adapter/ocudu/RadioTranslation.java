@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Omissions;
+import dev.trimtab.adapter.kit.objects.ProxyLeaves;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
@@ -31,7 +32,7 @@ final class RadioTranslation implements Translation {
         boolean missesCells = false;
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
             if (cell.isOn("enable") && cell.has(ENDPOINT)) {
-                stations.add(cell.address(ENDPOINT));
+                stations.add(ProxyLeaves.AETHER_SITE.route(site, cell.address(ENDPOINT)));
             } else {
                 missesCells |= cell.isOn("enable");
             }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,14 +30,16 @@ final class Station implements AutoCloseable {
     private static final String COMMAND = "rrm_policy_ratio_set";
 
     private final HttpClient http;
+    private final Proxies proxies;
     private final URI address;
     private final Runnable onLost;
     private volatile @Nullable Connection connection;
     private long connections;
 
     /** @param onLost is told when the base station ends the connection */
-    Station(HttpClient http, URI address, Runnable onLost) {
+    Station(HttpClient http, Proxies proxies, URI address, Runnable onLost) {
         this.http = http;
+        this.proxies = proxies;
         this.address = address;
         this.onLost = onLost;
     }
@@ -70,8 +74,12 @@ final class Station implements AutoCloseable {
         if (present == null || present.isEnded) {
             close();
             present = new Connection();
-            present.socket =
-                    await(http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(address, present));
+            try {
+                present.socket =
+                        await(http.newWebSocketBuilder().connectTimeout(TIMEOUT).buildAsync(address, present));
+            } catch (UncheckedIOException e) { // its proxy does not exist
+                throw new BackendUnavailableException(address + " does not answer: " + e.getMessage(), e);
+            }
             connection = present;
             connections++;
         }
@@ -90,7 +98,8 @@ final class Station implements AutoCloseable {
                 case TimeoutException _ -> "no answer within " + TIMEOUT.toSeconds() + " s";
                 default -> Objects.requireNonNullElse(cause.getMessage(), "it is no WebSocket server");
             };
-            throw new BackendUnavailableException(address + " does not answer: " + reason, cause);
+            throw new BackendUnavailableException(
+                    address + " does not answer: " + proxies.problem(address).orElse(reason), cause);
         } catch (InterruptedException e) {
             close();
             Thread.currentThread().interrupt();

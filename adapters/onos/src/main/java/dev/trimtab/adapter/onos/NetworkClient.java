@@ -31,6 +31,11 @@ final class NetworkClient implements SystemClient {
     }
 
     @Override
+    public boolean usesProxies() {
+        return true;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return NetworkKey.kinds();
     }

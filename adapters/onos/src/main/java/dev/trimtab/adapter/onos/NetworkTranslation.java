@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.Omissions;
+import dev.trimtab.adapter.kit.objects.ProxyLeaves;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
@@ -29,7 +30,7 @@ final class NetworkTranslation implements Translation {
             Stream.of(SWITCH, VLAN, ROUTE).forEach(list -> fabric.notSent(list, "The fabric has no controller."));
             return;
         }
-        URI onos = fabric.address(CONTROLLER);
+        URI onos = new ProxyLeaves("trimtab-fabric:").route(fabric, fabric.address(CONTROLLER));
         for (ConfigNode device : fabric.list(SWITCH, "name")) {
             String id = id(device.text("name"));
             wanted.add(NetworkKey.DEVICE.object(onos, id, device.path(), basic(device)));
@@ -107,6 +108,7 @@ final class NetworkTranslation implements Translation {
     public Omissions omissions() {
         return new Omissions()
                 .always("It is a label for people.", "description")
+                .ifUnused("The fabric has no controller.", "/proxy")
                 .ifUnused("No port has this VLAN.", "/vlan");
     }
 }

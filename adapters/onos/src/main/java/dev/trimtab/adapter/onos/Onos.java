@@ -28,7 +28,7 @@ final class Onos implements AutoCloseable {
     private static final int PARTIAL_FAILURE = 207;
     private static final Backoff POLLS = new Backoff(Duration.ofMillis(1), Duration.ofMillis(200));
 
-    private final HttpSession http = new HttpSession(HttpPatience.defaults());
+    private final HttpSession http;
     private final Access access;
     private final @Nullable String credentials;
     private final Duration readBack;
@@ -39,6 +39,7 @@ final class Onos implements AutoCloseable {
     }
 
     private Onos(Access access, @Nullable String credentials, Duration readBack) {
+        this.http = new HttpSession(HttpPatience.defaults(), access.proxies());
         this.access = access;
         this.credentials = credentials;
         this.readBack = readBack;

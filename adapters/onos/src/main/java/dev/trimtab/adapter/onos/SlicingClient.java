@@ -33,6 +33,11 @@ final class SlicingClient implements SystemClient {
     }
 
     @Override
+    public boolean usesProxies() {
+        return true;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return List.of(Slicing.KIND);
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Omissions;
+import dev.trimtab.adapter.kit.objects.ProxyLeaves;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
@@ -62,7 +63,7 @@ final class SlicingTranslation implements Translation {
             }
         }
         tellCompeting(slices);
-        URI onos = fabric.address("endpoint");
+        URI onos = ProxyLeaves.AETHER_SITE.route(site, fabric.address("endpoint"));
         wanted.add(new WantedObject(new ObjectKey(Slicing.KIND, onos, owner), onos, fabric.path(), slicing.body()));
     }
 

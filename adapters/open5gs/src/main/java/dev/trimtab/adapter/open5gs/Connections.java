@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,9 @@ final class Connections implements AutoCloseable {
 
     /** Refuses a database that the target may not use. */
     synchronized Database database(URI address) throws BackendException {
-        DbUri uri = DbUri.parse(uris.get(address.toString()).orElse(address.toString()));
+        DbUri uri = DbUri.parse(uris.get(address.toString())
+                        .orElse(ProxiedUri.atSite(address).toString()))
+                .at(address);
         Database.Account account = Database.Account.of(uri, login(address), access.get());
         Database database = open.get(address);
         if (database == null || !database.account().equals(account)) {
@@ -92,8 +95,8 @@ final class Connections implements AutoCloseable {
                 .toList();
     }
 
-    void requireHost(URI address) throws BackendRefusedException {
-        access.get().requireHost(address);
+    void requireRoute(URI address) throws BackendRefusedException {
+        access.get().requireRoute(address);
     }
 
     synchronized void disconnect(URI address) {

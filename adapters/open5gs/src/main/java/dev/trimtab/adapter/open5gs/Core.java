@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.ProxyLeaves;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.net.URI;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ record Core(
         Map<String, URI> metrics = new TreeMap<>();
         for (String function : List.of("amf", "mme", "smf")) {
             if (settings.has(function)) {
-                metrics.put(function, settings.address(function));
+                metrics.put(function, ProxyLeaves.AETHER_SITE.route(site, settings.address(function)));
             }
         }
         var login = new Login(
@@ -71,7 +72,8 @@ record Core(
         for (String generation : List.of("5g", "4g")) {
             ConfigNode core = services.container("core-" + generation);
             if (core.has("endpoint")) {
-                DbUri uri = uri(core, login);
+                DbUri written = uri(core, login);
+                DbUri uri = written.at(ProxyLeaves.AETHER_SITE.route(site, written.address()));
                 databases.put(generation, uri.address());
                 if (!uris.computeIfAbsent(uri.address(), _ -> uri).text().equals(uri.text())) {
                     throw refusal(core, "core-5g has the same database with other hosts or options; write both alike");

@@ -25,6 +25,8 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.proxy.ProxyBridge;
+import dev.trimtab.connections.proxy.ProxyException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -78,7 +80,7 @@ final class Database implements AutoCloseable {
         /** Refuses an address or credentials that the target may not use. */
         static Account of(DbUri uri, Core.Login login, Access access) throws BackendRefusedException {
             for (ServerAddress host : uri.hosts()) {
-                Members.requireAllowed(host, access);
+                Members.requireAllowed(uri, host, access);
             }
             Credentials files = login.credentials().isEmpty()
                     ? Credentials.of("none", Map.of())
@@ -105,7 +107,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    Database(Account account, Supplier<Access> access) {
+    Database(Account account, Supplier<Access> access) throws BackendUnavailableException {
         this.address = account.uri.address();
         this.account = account;
         MongoClientSettings.Builder settings = MongoClientSettings.builder()
@@ -119,6 +121,16 @@ final class Database implements AutoCloseable {
         Optional.ofNullable(account.tls)
                 .ifPresent(tls ->
                         settings.applyToSslSettings(ssl -> ssl.enabled(true).context(tls.context())));
+        try {
+            access.get()
+                    .proxies()
+                    .bridge(address)
+                    .map(ProxyBridge::address)
+                    .ifPresent(bridge -> settings.applyToSocketSettings(socket -> socket.applyToProxySettings(
+                            proxy -> proxy.host(bridge.getHostString()).port(bridge.getPort()))));
+        } catch (ProxyException e) {
+            throw unavailable(address, "does not answer: " + e.getMessage());
+        }
         this.members = new Members(account.uri, settings.build(), access);
     }
 

@@ -141,6 +141,16 @@ record DbUri(String text, URI address, List<ServerAddress> hosts, Map<String, St
         }
     }
 
+    /** The same database at its address with a proxy. All its hosts are behind that proxy. */
+    DbUri at(URI proxied) {
+        return new DbUri(text, proxied, hosts, options);
+    }
+
+    /** The address of one of its servers. */
+    URI member(ServerAddress host) throws URISyntaxException {
+        return new URI("mongodb", address.getUserInfo(), host.getHost(), host.getPort(), null, null, null);
+    }
+
     String database() {
         return address.getPath().substring(1);
     }

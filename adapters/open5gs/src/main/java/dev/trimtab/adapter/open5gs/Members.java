@@ -14,7 +14,7 @@ import com.mongodb.event.ClusterListener;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
-import java.net.URI;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,9 +66,9 @@ final class Members implements AutoCloseable {
         uri.hosts().forEach(host -> clients.put(host, connect(host)));
     }
 
-    static void requireAllowed(ServerAddress host, Access access) throws BackendRefusedException {
+    static void requireAllowed(DbUri uri, ServerAddress host, Access access) throws BackendRefusedException {
         try {
-            access.requireHost(new URI("mongodb", null, host.getHost(), host.getPort(), null, null, null));
+            access.requireRoute(uri.member(host));
         } catch (URISyntaxException _) {
             throw new BackendRefusedException(host + " is no valid host name");
         }
@@ -177,7 +177,7 @@ final class Members implements AutoCloseable {
         Access now = access.get();
         for (ServerAddress host : hosts) {
             try {
-                requireAllowed(host, now);
+                requireAllowed(uri, host, now);
             } catch (BackendRefusedException e) {
                 forbidden.put(host, "the member " + host + " gets no connection: " + e.reason());
             }
@@ -205,7 +205,15 @@ final class Members implements AutoCloseable {
 
     private String describe(ServerDescription server) {
         if (!server.isOk()) {
-            return silence(server.getException());
+            return ProxiedUri.proxy(uri.address())
+                    .flatMap(proxy -> access.get()
+                            .proxies()
+                            .problem(
+                                    proxy,
+                                    server.getAddress().getHost(),
+                                    server.getAddress().getPort()))
+                    .map(problem -> "does not answer: " + problem)
+                    .orElseGet(() -> silence(server.getException()));
         }
         if (belongs(server)) {
             return "is not the primary";

@@ -8,9 +8,11 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.http.Answer;
+import dev.trimtab.adapter.kit.http.Authorities;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
+import dev.trimtab.connections.proxy.Proxies;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +25,14 @@ final class MetricsServers implements AutoCloseable {
     private static final int PAGE_SIZE = 100;
     private static final int PAGES_MAX = 1000;
 
-    private final JsonHttp http = new JsonHttp(HttpPatience.defaults(), Login.NONE);
+    private final JsonHttp http;
 
     /** Why the last poll of a server failed, by {@link #name}. */
     private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+    MetricsServers(Proxies proxies) {
+        http = new JsonHttp(HttpPatience.defaults(), Login.NONE, Authorities.OF_JAVA, proxies);
+    }
 
     /** Where a report has the answers of one server. */
     static String name(String function, URI server) {
@@ -42,7 +48,7 @@ final class MetricsServers implements AutoCloseable {
             core.metrics().forEach((function, server) -> {
                 String name = name(function, server);
                 try {
-                    connections.requireHost(server);
+                    connections.requireRoute(server);
                     if (!report.has(name)) {
                         report.set(name, function.equals("smf") ? addresses(server) : registrations(function, server));
                         failures.remove(name);

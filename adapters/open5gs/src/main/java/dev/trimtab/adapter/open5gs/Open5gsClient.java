@@ -32,7 +32,7 @@ final class Open5gsClient implements SharedClient {
 
     private final AdapterContext adapter;
     private final Map<TargetId, TargetClient> targets = new ConcurrentHashMap<>();
-    private final MetricsServers metrics = new MetricsServers();
+    private final MetricsServers metrics;
     private final DatabaseInspector inspector = new DatabaseInspector(this::forTarget);
     private final SequenceNumbers numbers;
     private @Nullable Shared shared;
@@ -56,6 +56,7 @@ final class Open5gsClient implements SharedClient {
     }
 
     Open5gsClient(AdapterContext adapter) throws IOException {
+        this.metrics = new MetricsServers(adapter.access().proxies());
         this.adapter = adapter;
         this.numbers = new SequenceNumbers(adapter.storage());
     }

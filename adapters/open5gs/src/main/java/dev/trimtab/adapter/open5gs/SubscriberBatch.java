@@ -93,7 +93,7 @@ final class SubscriberBatch implements Batch {
         }
         for (Core core : hasConnection ? client.connections().cores(address) : List.<Core>of()) {
             for (URI server : core.metrics().values()) {
-                client.connections().requireHost(server);
+                client.connections().requireRoute(server);
             }
         }
         Database database = client.connect(address);

@@ -21,6 +21,7 @@ final class Unsupported {
     static Omissions omissions() {
         return new Omissions()
                 .always("It is a label for people.", "display-name", "description")
+                .ifUnused("No endpoint of the site is reached through a proxy.", "/site/proxy", "/site/no-proxy")
                 .always(
                         "It is not for the core.",
                         "/template",

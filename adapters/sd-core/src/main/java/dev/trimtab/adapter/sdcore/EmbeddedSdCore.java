@@ -30,7 +30,11 @@ public final class EmbeddedSdCore implements Adapter {
         Arguments.Cores cores = Arguments.ofSettings(context.settings());
         return new ObjectsBackend(
                 new SdCoreTranslation(),
-                SdCoreAdapter.client(cores.patience(), context.encryptedFile(Subscribers.FILE), cores.options()),
+                SdCoreAdapter.client(
+                        cores.patience(),
+                        context.encryptedFile(Subscribers.FILE),
+                        cores.options(),
+                        context.access().proxies()),
                 cores.patience().objects(),
                 context,
                 cores.options().forgotten());

@@ -22,6 +22,7 @@ final class NotSent {
     static Omissions omissions() {
         return new Omissions()
                 .always("It is a label for people.", "display-name", "description")
+                .ifUnused("No endpoint of the site is reached through a proxy.", "/site/proxy", "/site/no-proxy")
                 .always("It says where the site's hardware is described.", "/site/provisioned")
                 .always(
                         "It is for the deployment of the slice's own user plane or core.", "/site/slice/own-addresses",

@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.http.Login;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import java.io.IOException;
@@ -67,19 +68,20 @@ public final class SdCoreAdapter {
     public static ObjectsBackend backend(SdCoreSettings patience, Path folder, CoreOptions cores) throws IOException {
         return new ObjectsBackend(
                 new SdCoreTranslation(),
-                client(patience, new DurableFile(folder.resolve(Subscribers.FILE)), cores),
+                client(patience, new DurableFile(folder.resolve(Subscribers.FILE)), cores, Proxies.NONE),
                 patience.objects(),
                 folder,
                 cores.forgotten());
     }
 
-    static SdCoreClient client(SdCoreSettings patience, CacheFile reports, CoreOptions cores) throws IOException {
+    static SdCoreClient client(SdCoreSettings patience, CacheFile reports, CoreOptions cores, Proxies proxies)
+            throws IOException {
         HttpPatience http = patience.http();
         Authorities authorities = cores.authorities().map(Authorities::of).orElse(Authorities.OF_JAVA);
         Login login = cores.accounts()
-                .<Login>map(file -> new CoreAccounts(file, new JsonHttp(http, Login.NONE, authorities)))
+                .<Login>map(file -> new CoreAccounts(file, new JsonHttp(http, Login.NONE, authorities, proxies)))
                 .orElse(Login.NONE);
-        var client = new JsonHttp(http, login, authorities);
+        var client = new JsonHttp(http, login, authorities, proxies);
         var listings = new Listings(client, Clock.systemUTC(), patience.checkInterval());
         Subscribers subscribers = Subscribers.open(reports, client, listings, Clock.systemUTC());
         return new SdCoreClient(client, subscribers, listings, patience.timeoutPerSubscriber());

@@ -77,6 +77,11 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public boolean usesProxies() {
+        return true;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return Kinds.ALL;
     }

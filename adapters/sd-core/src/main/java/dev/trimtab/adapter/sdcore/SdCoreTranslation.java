@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.Omissions;
+import dev.trimtab.adapter.kit.objects.ProxyLeaves;
 import dev.trimtab.adapter.kit.objects.Translation;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
@@ -100,8 +101,8 @@ public final class SdCoreTranslation implements Translation {
         ConfigNode service = site.container("connectivity-service").container("core-5g");
         try {
             if (service.has(Registrations.ENDPOINT)
-                    && endpoint(service, "endpoint").equals(Optional.of(core))) {
-                URI amf = endpoint(service, Registrations.ENDPOINT).orElseThrow();
+                    && endpoint(site, service, "endpoint").equals(Optional.of(core))) {
+                URI amf = endpoint(site, service, Registrations.ENDPOINT).orElseThrow();
                 var key = new ObjectKey(Kinds.REGISTRATIONS, amf, owner + "/" + site.key("site-id"));
                 wanted.add(new WantedObject(key, core, service.path(), Registrations.body(core, imsis)));
             }
@@ -212,8 +213,8 @@ public final class SdCoreTranslation implements Translation {
 
     /** The core that serves a slice; empty if its site has none for it. */
     static Optional<URI> coreOf(ConfigNode site, ConfigNode slice) throws UntranslatableException {
-        Optional<URI> own = ownCore(slice);
-        return own.isPresent() ? own : endpoint(core(site, slice), "endpoint");
+        Optional<URI> own = ownCore(site, slice);
+        return own.isPresent() ? own : endpoint(site, core(site, slice), "endpoint");
     }
 
     private static ConfigNode core(ConfigNode site, ConfigNode slice) {
@@ -222,18 +223,18 @@ public final class SdCoreTranslation implements Translation {
     }
 
     /** The core that was deployed for this slice alone. */
-    static Optional<URI> ownCore(ConfigNode slice) throws UntranslatableException {
-        return endpoint(slice.container(ISOLATED), "core-endpoint");
+    static Optional<URI> ownCore(ConfigNode site, ConfigNode slice) throws UntranslatableException {
+        return endpoint(site, slice.container(ISOLATED), "core-endpoint");
     }
 
     static Optional<URI> userPlane(ConfigNode site, ConfigNode slice) throws UntranslatableException {
         return slice.has("upf")
-                ? endpoint(site.entry("upf", "upf-id", slice, "upf"), "config-endpoint")
+                ? endpoint(site, site.entry("upf", "upf-id", slice, "upf"), "config-endpoint")
                 : Optional.empty();
     }
 
-    /** The address in a leaf, without a slash at its end; empty if there is none. */
-    static Optional<URI> endpoint(ConfigNode holder, String leaf) throws UntranslatableException {
+    /** The address in a leaf, with the site's proxy and without a slash at its end; empty if there is none. */
+    static Optional<URI> endpoint(ConfigNode site, ConfigNode holder, String leaf) throws UntranslatableException {
         if (!holder.has(leaf)) {
             return Optional.empty();
         }
@@ -243,7 +244,7 @@ public final class SdCoreTranslation implements Translation {
             URI endpoint = new URI(text);
             if (endpoint.getHost() != null
                     && String.valueOf(endpoint.getScheme()).matches("https?")) {
-                return Optional.of(endpoint);
+                return Optional.of(ProxyLeaves.AETHER_SITE.route(site, endpoint));
             }
         } catch (URISyntaxException e) {
             throw new UntranslatableException(path, text, "is not a URI: " + e.getReason());

@@ -117,7 +117,7 @@ final class SimCards {
     private static Set<URI> coreOfSite(ConfigNode site) throws UntranslatableException {
         ConfigNode services = site.container("connectivity-service");
         ConfigNode core = services.container(services.container("core-5g").has("endpoint") ? "core-5g" : "core-4g");
-        return SdCoreTranslation.endpoint(core, "endpoint").map(Set::of).orElse(Set.of());
+        return SdCoreTranslation.endpoint(site, core, "endpoint").map(Set::of).orElse(Set.of());
     }
 
     /** By {@code sim-id}. */

@@ -193,11 +193,11 @@ final class SiteStates {
         Map<String, JsonNode> subscribers = new TreeMap<>();
         List<URI> cores = new ArrayList<>();
         for (String generation : List.of("core-4g", "core-5g")) {
-            address(site.container("connectivity-service").container(generation), "endpoint")
+            address(site, site.container("connectivity-service").container(generation), "endpoint")
                     .ifPresent(cores::add);
         }
         for (ConfigNode slice : site.list("slice", "slice-id")) {
-            address(slice.container(SdCoreTranslation.ISOLATED), "core-endpoint")
+            address(site, slice.container(SdCoreTranslation.ISOLATED), "core-endpoint")
                     .ifPresent(cores::add);
         }
         cores.stream()
@@ -211,9 +211,9 @@ final class SiteStates {
         return subscribers;
     }
 
-    private static Optional<URI> address(ConfigNode core, String leaf) {
+    private static Optional<URI> address(ConfigNode site, ConfigNode core, String leaf) {
         try {
-            return SdCoreTranslation.endpoint(core, leaf);
+            return SdCoreTranslation.endpoint(site, core, leaf);
         } catch (UntranslatableException e) {
             return Optional.empty(); // the slices of the site say so
         }

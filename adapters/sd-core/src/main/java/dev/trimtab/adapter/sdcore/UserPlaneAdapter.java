@@ -54,13 +54,22 @@ public final class UserPlaneAdapter implements Adapter {
         Authorities authorities = options.authorities().map(Authorities::of).orElse(Authorities.OF_JAVA);
         return new ObjectsBackend(
                 new UserPlaneTranslation(),
-                new Client(new JsonHttp(HttpPatience.defaults(), Login.NONE, authorities)),
+                new Client(new JsonHttp(
+                        HttpPatience.defaults(),
+                        Login.NONE,
+                        authorities,
+                        context.access().proxies())),
                 ObjectsSettings.defaults(),
                 context,
                 options.forgotten());
     }
 
     private record Client(JsonHttp http) implements SystemClient {
+        @Override
+        public boolean usesProxies() {
+            return true;
+        }
+
         @Override
         public List<ObjectKind> kinds() {
             return List.of(Kinds.USER_PLANE_SLICE);

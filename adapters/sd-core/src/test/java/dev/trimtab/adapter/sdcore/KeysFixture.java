@@ -71,7 +71,11 @@ abstract class KeysFixture {
     private void start() throws IOException {
         var started = new ObjectsBackend(
                 new SdCoreTranslation(),
-                SdCoreAdapter.client(SETTINGS, context.encryptedFile(Subscribers.FILE), CoreOptions.NONE),
+                SdCoreAdapter.client(
+                        SETTINGS,
+                        context.encryptedFile(Subscribers.FILE),
+                        CoreOptions.NONE,
+                        context.access().proxies()),
                 SETTINGS.objects(),
                 context);
         backend = started;

@@ -6,6 +6,7 @@ import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.oidc.SignIns;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -43,6 +44,7 @@ public record Infrastructure(
         Identities identities,
         Optional<SignIns> signIns,
         ServerCredentials logins,
+        Proxies proxies,
         Library library,
         RequestMemory memory,
         Supervisor supervisor,

@@ -191,6 +191,7 @@ public final class RestFixture implements AutoCloseable {
                         identities,
                         Optional.empty(),
                         new ServerCredentials(folder.resolve("credentials"), targets),
+                        dev.trimtab.connections.proxy.Proxies.NONE,
                         library,
                         memory,
                         supervisor,

@@ -13,6 +13,7 @@ import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.Loop;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -117,6 +118,7 @@ public final class Leader implements AutoCloseable {
                                 clock),
                         Optional.empty(),
                         new ServerCredentials(java.nio.file.Path.of("no-credentials"), targets),
+                        Proxies.NONE,
                         library,
                         new RequestMemory(160 << 20, _ -> true),
                         supervisor,

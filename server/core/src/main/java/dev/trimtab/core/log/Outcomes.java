@@ -35,12 +35,13 @@ public final class Outcomes {
      * @param revisions the targets asked for, each with the revision that the transaction led to
      */
     public List<TargetResult> of(long index, Map<TargetId, Revision> revisions) {
+        Map<BackendId, Optional<TargetResult>> applied = applied(revisions.keySet());
         Map<TargetId, List<TargetResult>> noted =
                 store.results(index).stream().collect(Collectors.groupingBy(TargetResult::target));
         List<TargetResult> results = new ArrayList<>();
         new TreeMap<>(revisions)
                 .forEach((target, revision) -> worst(
-                                answers(index, target, revision, noted.getOrDefault(target, List.of()))
+                                answers(index, target, revision, applied, noted.getOrDefault(target, List.of()))
                                         .values())
                         .ifPresent(results::add));
         return results;
@@ -48,7 +49,16 @@ public final class Outcomes {
 
     /** The results of one target, by the backends' names. */
     public SortedMap<String, Optional<TargetResult>> ofBackends(long index, TargetId target, Revision revision) {
-        return answers(index, target, revision, store.results(index));
+        Map<BackendId, Optional<TargetResult>> applied = applied(Set.of(target));
+        return answers(index, target, revision, applied, store.results(index));
+    }
+
+    /** Read this before a transaction's results. A confirmation that is newer than they are would pass for "applied", whatever they say now. */
+    private Map<BackendId, Optional<TargetResult>> applied(Set<TargetId> targets) {
+        Map<BackendId, Optional<TargetResult>> applied = new HashMap<>();
+        targets.forEach(target -> backends.apply(target)
+                .forEach(name -> applied.computeIfAbsent(new BackendId(target, name), store::applied)));
+        return applied;
     }
 
     /** The progress of a transaction behind a target's adapters, such as "3 of 10 clusters"; empty if none reports any. */
@@ -60,7 +70,11 @@ public final class Outcomes {
     }
 
     private SortedMap<String, Optional<TargetResult>> answers(
-            long index, TargetId target, Revision revision, List<TargetResult> noted) {
+            long index,
+            TargetId target,
+            Revision revision,
+            Map<BackendId, Optional<TargetResult>> applied,
+            List<TargetResult> noted) {
         Map<String, TargetResult> ofTarget = new HashMap<>();
         noted.stream()
                 .filter(result -> result.target().equals(target))
@@ -74,7 +88,7 @@ public final class Outcomes {
             TargetResult own = ofTarget.get(name);
             answers.put(
                     name,
-                    store.applied(new BackendId(target, name))
+                    applied.computeIfAbsent(new BackendId(target, name), store::applied)
                             .filter(newest -> newest.revision().compareTo(revision) >= 0)
                             .map(newest -> overtaken(index, revision, newest, own))
                             .or(() -> Optional.ofNullable(own))

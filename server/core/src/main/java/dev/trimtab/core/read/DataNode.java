@@ -10,6 +10,7 @@ import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -80,7 +81,14 @@ public record DataNode(@Nullable NormalizedNode node) {
         return child == null ? "" : child.body().toString();
     }
 
-    /** The same of an integer; 0 if it is not there. */
+    /** The values of a leaf-list. */
+    public List<String> texts(String leafList) {
+        return child(node, leafList) instanceof LeafSetNode<?> values
+                ? values.body().stream().map(value -> value.body().toString()).toList()
+                : List.of();
+    }
+
+    /** The value of an integer; 0 if it is not there. */
     public long number(String leaf) {
         NormalizedNode child = child(node, leaf);
         return child == null ? 0 : ((Number) child.body()).longValue();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletesOnRemoval whether an adapter deletes the target's objects at its systems when the target is removed
  * @param adapter the adapter inside the server that is the backend; null for one that is reached over the network
  * @param netconf null unless the backend speaks NETCONF
+ * @param proxy the name of the proxy that it is behind; null for none
  */
 public record ConnectionSettings(
         List<String> addresses,
@@ -33,7 +34,8 @@ public record ConnectionSettings(
         @Nullable Embedded adapter,
         DeviceProfile profile,
         @Nullable NetconfSettings netconf,
-        Telemetry telemetry) {
+        Telemetry telemetry,
+        @Nullable String proxy) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -62,7 +64,8 @@ public record ConnectionSettings(
                 null,
                 DeviceProfile.STANDARD,
                 null,
-                Telemetry.ALL);
+                Telemetry.ALL,
+                null);
     }
 
     public boolean isObserved() {
@@ -71,7 +74,8 @@ public record ConnectionSettings(
 
     /** Where the backend is, as one text. With another location it may be another device. */
     public String location() {
-        return new TreeSet<>(addresses) + " " + port + " " + Objects.requireNonNullElse(profile.targetName(), "");
+        return new TreeSet<>(addresses) + " " + port + " " + Objects.requireNonNullElse(profile.targetName(), "")
+                + (proxy == null ? "" : " via " + proxy);
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */
@@ -90,7 +94,8 @@ public record ConnectionSettings(
                 adapter,
                 DeviceProfile.STANDARD,
                 null,
-                Telemetry.ALL);
+                Telemetry.ALL,
+                null);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.trimtab.core.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -33,6 +34,20 @@ class SkippedTest {
         assertThat(LongStream.range(2, 200))
                 .allMatch(revision -> result(revision).wasRefused());
         assertThat(List.of(result(1), result(200), result(201))).allMatch(one -> one.status() == Status.APPLIED);
+    }
+
+    @Test
+    void resultThatArrivesWhileItIsReadIsNotTakenForApplied() {
+        ResultStore racing = Reflection.newProxy(ResultStore.class, (_, method, arguments) -> {
+            Object read = method.invoke(store, arguments);
+            store.record(List.of(
+                    answer(1, Status.APPLIED), answer(1, Status.NOT_VERIFIED).isolated()));
+            return read;
+        });
+
+        assertThat(new Outcomes(racing, _ -> Set.of(BackendId.DEFAULT)).of(1, Map.of(LEAF, new Revision(1))))
+                .extracting(TargetResult::status)
+                .containsExactly(Status.NOT_VERIFIED);
     }
 
     @Test

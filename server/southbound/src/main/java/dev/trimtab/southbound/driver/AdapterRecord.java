@@ -3,11 +3,13 @@ package dev.trimtab.southbound.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -61,7 +63,8 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
     }
 
     public static String address(ConnectionSettings connection) {
-        return connection.addresses().getFirst() + ":" + connection.port();
+        return (connection.proxy() == null ? "" : ProxiedUri.prefix(connection.proxy()))
+                + connection.addresses().getFirst() + ":" + connection.port();
     }
 
     String key() {
@@ -85,6 +88,9 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 .put("removal-term", removalTerm)
                 .put("delete", isRemoved() && connection.deletesOnRemoval());
         connection.addresses().forEach(json.putArray("addresses")::add);
+        if (connection.proxy() != null) {
+            json.put("proxy", connection.proxy());
+        }
         ConnectionSettings.Embedded adapter = connection.adapter();
         if (adapter != null) {
             json.set("adapter", JSON.valueToTree(new Embedded(adapter)));
@@ -105,7 +111,12 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
-                json.path("delete").asBoolean());
+                json.path("delete").asBoolean(),
+                null,
+                DeviceProfile.STANDARD,
+                null,
+                ConnectionSettings.Telemetry.ALL,
+                json.path("proxy").textValue());
         if (json.has("adapter")) {
             connection = ConnectionSettings.of(
                     JSON.convertValue(json.get("adapter"), Embedded.class).settings(),

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.hold;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.backup.LastRestore;
-import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
@@ -26,24 +26,20 @@ import org.jspecify.annotations.Nullable;
 public final class Hold {
     private static final int VALUES_MAX = 20_000;
 
-    /** The stored location of a device that must be compared wherever it is. */
-    private static final String NOWHERE = "";
-
-    /** The same for a device that is observed, or was. */
-    private static final String WAS_OBSERVED = "observed";
-
-    /** The same for a device whose target an undo has brought back. */
-    private static final String WAS_REMOVED = "removed";
-
-    /** Comes before the stored location of a device that has not been compared since a migration. */
-    private static final String MIGRATED = "migrated ";
+    private static final Codec<Trust> TRUST = Codec.json(
+            trust -> JsonNodeFactory.instance
+                    .objectNode()
+                    .put("location", trust.location())
+                    .put("hold", trust.hold() == null ? null : trust.hold().name()),
+            (_, json) -> new Trust(
+                    json.path("location").asText(),
+                    json.hasNonNull("hold") ? Reason.valueOf(json.path("hold").asText()) : null));
 
     private final ConfigStore store;
     private final boolean isObserved;
     private final Table<Holds.Entry> table;
 
-    /** Where each backend was when it was last trusted. */
-    private final Table<String> locations;
+    private final Table<Trust> locations;
 
     private final String id;
     private final TargetId target;
@@ -52,6 +48,14 @@ public final class Hold {
     private final long restoredAt;
     private volatile @Nullable Reason reason;
 
+    /**
+     * Where a backend was when it was last trusted.
+     *
+     * @param hold why it must be compared even there; null if it need not
+     */
+    private record Trust(String location, @Nullable Reason hold) {}
+
+    /** The names are stored. */
     private enum Reason {
         UNRESTORED(Cause.UNRESTORED, "the recovery"),
         RESTORE(Cause.RESTORE, "the restore"),
@@ -74,16 +78,17 @@ public final class Hold {
             ConfigStore store,
             Table<Holds.Entry> table,
             BackendId backend,
-            ConnectionSettings connection,
+            String location,
+            boolean isObserved,
             StateReport report) {
         this.store = store;
         this.table = table;
-        this.locations = new Table<>(store, BackendRecords.LOCATIONS, Codec.TEXT);
+        this.locations = new Table<>(store, BackendRecords.LOCATIONS, TRUST);
         this.id = Holds.id(backend);
         this.target = backend.target();
-        this.location = connection.location();
+        this.location = location;
         this.report = report;
-        this.isObserved = connection.isObserved();
+        this.isObserved = isObserved;
         this.restoredAt = Math.max(
                 store.jumps().newest(),
                 LastRestore.of(store).map(LastRestore::firstTransaction).orElse(0L));
@@ -96,14 +101,16 @@ public final class Hold {
      * @param isBack whether an undo has brought its target back, and what was changed meanwhile has to stay
      */
     public synchronized void begin(boolean isRestored, boolean hasGotChanges, BooleanSupplier isBack) {
-        String trusted = isObserved
-                ? WAS_OBSERVED
+        Trust trust = isObserved
+                ? new Trust(location, Reason.OBSERVED)
                 : locations
                         .get(id)
-                        .or(() -> Optional.of(WAS_REMOVED).filter(_ -> isBack.getAsBoolean()))
-                        .filter(last -> hasGotChanges || last.equals(WAS_OBSERVED) || last.equals(WAS_REMOVED))
-                        .orElse(location);
-        locations.put(id, trusted);
+                        .or(() -> Optional.of(new Trust(location, Reason.UNDONE_REMOVAL))
+                                .filter(_ -> isBack.getAsBoolean()))
+                        .filter(last ->
+                                hasGotChanges || last.hold() == Reason.OBSERVED || last.hold() == Reason.UNDONE_REMOVAL)
+                        .orElse(new Trust(location, null));
+        locations.put(id, trust);
         if (!isRestored) {
             reason = Reason.UNRESTORED;
         } else if (isObserved) {
@@ -112,26 +119,29 @@ public final class Hold {
                 .filter(entry -> entry.state() != Holds.State.RELEASED)
                 .isPresent()) {
             reason = Reason.RESTORE;
-        } else if (trusted.equals(WAS_OBSERVED)) {
-            reason = Reason.OBSERVED;
-        } else if (trusted.equals(WAS_REMOVED)) {
-            reason = Reason.UNDONE_REMOVAL;
-        } else if (trusted.equals(MIGRATED + location)) {
-            reason = Reason.MIGRATION;
-        } else if (!trusted.equals(location)) {
-            reason = trusted.equals(NOWHERE) ? Reason.UNDONE_IMPORT : Reason.NEW_ADDRESS;
+        } else if (!trust.location().equals(location) && (trust.hold() == null || trust.hold() == Reason.MIGRATION)) {
+            reason = Reason.NEW_ADDRESS;
+        } else {
+            reason = trust.hold();
         }
     }
 
     public synchronized void afterUndoneImport() {
-        locations.put(id, NOWHERE);
-        reason = Reason.UNDONE_IMPORT;
+        store(Reason.UNDONE_IMPORT);
     }
 
     /** Holds the device while it has nodes that a correction would delete. */
     public synchronized void afterMigration() {
-        locations.put(id, MIGRATED + location);
-        reason = Reason.MIGRATION;
+        store(Reason.MIGRATION);
+    }
+
+    private void store(Reason why) {
+        locations.put(id, new Trust(location, why));
+        reason = why;
+    }
+
+    public String location() {
+        return location;
     }
 
     public boolean isOn() {
@@ -193,7 +203,7 @@ public final class Hold {
 
     /** Ends the hold of a backend whose systems are the same at any address. */
     public synchronized void trustAddress() {
-        if (mayBeAnotherDevice()) {
+        if (reason == Reason.NEW_ADDRESS) {
             release();
         }
     }
@@ -286,7 +296,7 @@ public final class Hold {
     }
 
     private void release() {
-        locations.put(id, location);
+        locations.put(id, new Trust(location, null));
         endStoredHold();
         reason = reason == Reason.UNRESTORED ? reason : null;
     }

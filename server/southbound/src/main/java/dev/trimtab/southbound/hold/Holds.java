@@ -7,7 +7,6 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.records.BackendRecords;
@@ -67,8 +66,8 @@ public final class Holds implements UsedValues {
     }
 
     /** The hold of one backend, which may be over or never have begun. */
-    public Hold of(BackendId backend, ConnectionSettings connection, StateReport report) {
-        return new Hold(store, table, backend, connection, report);
+    public Hold of(BackendId backend, String location, boolean isObserved, StateReport report) {
+        return new Hold(store, table, backend, location, isObserved, report);
     }
 
     public boolean has(BackendId backend) {

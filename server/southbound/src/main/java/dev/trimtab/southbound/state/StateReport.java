@@ -46,6 +46,8 @@ public final class StateReport {
     private final UnaryOperator<String> masked;
     private boolean ended;
     private @Nullable Revision intended;
+    private Revision committed = Revision.NONE;
+    private Revision applied = Revision.NONE;
     private volatile boolean connected;
     private volatile Instant differed = Instant.MIN;
     /** The backend's own state of synchronization. */
@@ -137,6 +139,19 @@ public final class StateReport {
         put(leaf("connection", "connected"));
     }
 
+    /** Nothing says "in sync" until the backend has confirmed this revision, however long its reconciler waits. */
+    public synchronized void committed(Revision revision) {
+        boolean wasBehind = isBehind();
+        committed = revision;
+        if (!wasBehind && isBehind() && sync.equals("in-sync")) {
+            put(sync(sync));
+        }
+    }
+
+    private boolean isBehind() {
+        return applied.compareTo(committed) < 0;
+    }
+
     public synchronized void pending() {
         put(sync(isFailing ? "unreachable" : "pending"));
     }
@@ -148,6 +163,7 @@ public final class StateReport {
      */
     public synchronized void applied(Revision revision, boolean isThreatened) {
         isFailing = false;
+        applied = revision;
         awaitsLateSet = isThreatened;
         List<Edit> edits = new ArrayList<>();
         edits.addAll(doubt());
@@ -432,7 +448,7 @@ public final class StateReport {
                 }
                 yield awaitsLateSet || !unverified.isEmpty() || worst == SystemHealth.Status.NOT_VERIFIED
                         ? "not-verified"
-                        : "in-sync";
+                        : isBehind() ? "pending" : "in-sync";
             }
             case WAITING -> "pending";
             case REFUSED, UNREACHABLE -> worst.text();

@@ -196,8 +196,13 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
                 log.version() < 2
                         ? results.stream().map(TargetResult::inFirstVersion).toList()
                         : results);
-        if (results.size() > 1 && note.encode().length > settings.bounds().operationBytesMax()) {
+        if (results.size() > 2 && note.encode().length > settings.bounds().operationBytesMax()) {
             int half = results.size() / 2;
+            TargetResult first = results.get(half - 1);
+            if (first.index() == results.get(half).index()
+                    && first.backend().equals(results.get(half).backend())) {
+                half++; // an acceptance and what is known of its delivery stay together
+            }
             record(results.subList(0, half));
             record(results.subList(half, results.size()));
         } else {

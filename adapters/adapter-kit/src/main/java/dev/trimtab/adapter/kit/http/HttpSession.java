@@ -5,12 +5,14 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.proxy.Proxies;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one client for credentials that may change, and replaces it when they trust another CA. Thread-safe. */
 public final class HttpSession implements AutoCloseable {
     private final HttpPatience patience;
+    private final Proxies proxies;
     private @Nullable Client client;
     private boolean isClosed;
 
@@ -20,6 +22,11 @@ public final class HttpSession implements AutoCloseable {
     private record Client(Trust trust, AtomicReference<Credentials> newest, JsonHttp http) {}
 
     public HttpSession(HttpPatience patience) {
+        this(patience, Proxies.NONE);
+    }
+
+    public HttpSession(HttpPatience patience, Proxies proxies) {
+        this.proxies = proxies;
         this.patience = patience;
     }
 
@@ -36,7 +43,7 @@ public final class HttpSession implements AutoCloseable {
             var trust = new Trust(credentials.text("ca.crt"), credentials.has("tls.crt"));
             if (client == null || !client.trust().equals(trust)) {
                 var newest = new AtomicReference<>(credentials);
-                var http = new JsonHttp(patience, Login.NONE, Authorities.renewing(newest::get));
+                var http = new JsonHttp(patience, Login.NONE, Authorities.renewing(newest::get), proxies);
                 release();
                 client = new Client(trust, newest, http);
             }

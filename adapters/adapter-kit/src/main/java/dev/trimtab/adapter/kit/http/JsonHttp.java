@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.internal.SetTrace;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -33,6 +34,7 @@ public final class JsonHttp implements AutoCloseable {
 
     private final HttpPatience patience;
     private final Login login;
+    private final Proxies proxies;
     private final HttpClient http;
     private final Backoff backoff;
 
@@ -54,9 +56,15 @@ public final class JsonHttp implements AutoCloseable {
      * @param authorities those that sign the certificates of the systems
      */
     public JsonHttp(HttpPatience patience, Login login, Authorities authorities) {
+        this(patience, login, authorities, Proxies.NONE);
+    }
+
+    /** A client that also reaches systems behind these proxies. */
+    public JsonHttp(HttpPatience patience, Login login, Authorities authorities, Proxies proxies) {
+        this.proxies = proxies;
         this.patience = patience;
         this.login = login;
-        this.http = HttpClients.create(patience.requestTimeout(), authorities.context());
+        this.http = HttpClients.create(patience.requestTimeout(), authorities.context(), proxies);
         this.backoff = new Backoff(patience.retryPause(), patience.retryPause().plusMinutes(1));
     }
 
@@ -147,7 +155,7 @@ public final class JsonHttp implements AutoCloseable {
         int status = 0;
         try {
             HttpResponse<byte[]> response =
-                    http.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
+                    proxies.send(http, request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
             status = response.statusCode();
             var answer = new Answer(uri, response.statusCode(), response.body(), response.headers());
             if (answer.status() >= 500 || IN_PASSING.contains(answer.status())) {

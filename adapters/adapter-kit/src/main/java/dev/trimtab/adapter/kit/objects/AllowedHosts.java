@@ -16,10 +16,15 @@ interface AllowedHosts {
     void require(TargetId target, URI endpoint) throws BackendRefusedException;
 
     /** Checks the endpoints that are URLs of HTTP or WebSocket. What other endpoints stand for, only their client knows. */
-    static AllowedHosts of(AdapterContext context) {
+    static AllowedHosts of(AdapterContext context, SharedClient client) {
         Set<String> schemes = Set.of("http", "https", "ws", "wss");
         return (target, endpoint) -> {
-            if (schemes.contains(String.valueOf(endpoint.getScheme()).toLowerCase(Locale.ROOT))) {
+            if (!schemes.contains(String.valueOf(endpoint.getScheme()).toLowerCase(Locale.ROOT))) {
+                return;
+            }
+            if (client.usesProxies()) {
+                context.access(target).requireRoute(endpoint);
+            } else {
                 context.access(target).requireHost(endpoint);
             }
         };

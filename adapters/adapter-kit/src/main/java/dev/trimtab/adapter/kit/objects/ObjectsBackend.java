@@ -167,7 +167,7 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
                 context.storage(),
                 forgotten,
-                AllowedHosts.of(context),
+                AllowedHosts.of(context, client),
                 context::adapters,
                 context.fence());
     }

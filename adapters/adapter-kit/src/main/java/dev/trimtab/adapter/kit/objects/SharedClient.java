@@ -28,6 +28,11 @@ public interface SharedClient extends AutoCloseable {
         return false;
     }
 
+    /** Whether it connects with {@link dev.trimtab.adapter.kit.Access#proxies}. Otherwise the kit refuses a system behind a proxy. Always the same answer. */
+    default boolean usesProxies() {
+        return false;
+    }
+
     /** Whether {@link SystemClient#effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */
     default boolean hasDestructiveEffects() {
         return false;

@@ -36,7 +36,7 @@ final class Cluster implements AutoCloseable {
 
     private Path path = Path.ROOT;
 
-    /** It is stored, because the objects of a cluster are deleted after the configuration has lost it. */
+    /** It is stored, because the objects of a cluster are deleted after the configuration has lost it. The URL names its proxy. */
     record Connection(String target, String url, @Nullable String credentials) {}
 
     Cluster(Access access, Connection connection) {
@@ -54,7 +54,7 @@ final class Cluster implements AutoCloseable {
 
     KubeClient client() throws BackendRefusedException {
         Connection now = connection();
-        return session.client(now.url(), now.credentials());
+        return session.client(now.url(), now.credentials(), null);
     }
 
     synchronized void configure(Connection now, ConfigNode cluster) {

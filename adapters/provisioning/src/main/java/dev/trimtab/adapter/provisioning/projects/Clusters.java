@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.provisioning.projects.Cluster.Connection;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
@@ -70,7 +71,9 @@ final class Clusters implements AutoCloseable {
                 JsonNode server = entry.getValue().cluster().path("api-server");
                 var connection = new Connection(
                         target.toString(),
-                        server.path("url").asText(),
+                        ProxiedUri.of(
+                                server.path("url").asText(),
+                                server.path("proxy").textValue()),
                         server.path("credentials").textValue());
                 changed.put(entry.getKey(), connection);
                 Cluster known = clusters.get(entry.getKey());

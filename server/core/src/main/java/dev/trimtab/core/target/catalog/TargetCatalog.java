@@ -199,7 +199,8 @@ public final class TargetCatalog {
                         patterns(leaves, "/telemetry-path"),
                         optional(leaves, "/telemetry-interval") == null
                                 ? Duration.ZERO
-                                : seconds(leaves, "/telemetry-interval")));
+                                : seconds(leaves, "/telemetry-interval")),
+                optional(leaves, "/proxy"));
     }
 
     /** A text that is no path fails the transaction that writes it. */

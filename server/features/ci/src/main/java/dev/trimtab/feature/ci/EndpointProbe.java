@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.HttpClients;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;
@@ -40,7 +41,7 @@ public record EndpointProbe(Function<TargetId, Access> access) implements StepFu
             request = HttpRequest.newBuilder(URI.create(call.text("url")))
                     .timeout(TIMEOUT)
                     .build();
-            access.apply(target).requireHost(request.uri());
+            access.apply(target).requireRoute(request.uri());
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
                     Problem.standard("configuration", 400, "this is no HTTP address: " + e.getMessage()));
@@ -51,7 +52,7 @@ public record EndpointProbe(Function<TargetId, Access> access) implements StepFu
         if (call.isDryRun()) {
             return wait;
         }
-        Optional<String> silence = ask(request);
+        Optional<String> silence = ask(request, access.apply(target).proxies());
         if (silence.isEmpty()) {
             return new Done(JsonNodeFactory.instance.objectNode(), "");
         }
@@ -62,10 +63,11 @@ public record EndpointProbe(Function<TargetId, Access> access) implements StepFu
     }
 
     /** Why there is no answer; empty if there is one. */
-    private static Optional<String> ask(HttpRequest request) {
-        HttpClient client = HttpClients.create(TIMEOUT, Optional.empty());
+    private static Optional<String> ask(HttpRequest request, Proxies proxies) {
+        HttpClient client = HttpClients.create(TIMEOUT, Optional.empty(), proxies);
         try {
-            int status = client.send(request, BodyHandlers.ofInputStream()).statusCode();
+            int status =
+                    proxies.send(client, request, BodyHandlers.ofInputStream()).statusCode();
             return status < 500 ? Optional.empty() : Optional.of("the status is " + status);
         } catch (IOException e) {
             return Optional.of(e.toString());

@@ -12,6 +12,7 @@ import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.encryption.Keyring;
@@ -75,6 +76,7 @@ public final class AdapterHost implements AutoCloseable {
             RecordStore store,
             long generation,
             CredentialSource credentials,
+            Proxies proxies,
             Keyring key,
             Runnable confirmLeadership) {}
 
@@ -95,7 +97,7 @@ public final class AdapterHost implements AutoCloseable {
         private Lease(TargetId target, Embedded settings, Slot slot) {
             this.target = target;
             this.settings = settings;
-            this.access = new ListedAccess(settings.access(), services.credentials());
+            this.access = new ListedAccess(settings.access(), services.credentials(), services.proxies());
             this.slot = slot;
         }
 
@@ -187,7 +189,9 @@ public final class AdapterHost implements AutoCloseable {
                         model,
                         settings.options(),
                         config.settings().getOrDefault(settings.name(), Map.of()),
-                        isShared ? new ListedAccess(AdapterAccess.NONE, services.credentials()) : first.access,
+                        isShared
+                                ? new ListedAccess(AdapterAccess.NONE, services.credentials(), services.proxies())
+                                : first.access,
                         target -> access(target, settings.name()),
                         target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
                         new RecordStorage(services.store(), name, services.generation()),
@@ -213,7 +217,8 @@ public final class AdapterHost implements AutoCloseable {
             return leases.getOrDefault(target, List.of()).stream()
                     .map(lease -> lease.access)
                     .reduce((_, newer) -> newer)
-                    .orElseGet(() -> new ListedAccess(configured(target, adapter::equals), services.credentials()));
+                    .orElseGet(() -> new ListedAccess(
+                            configured(target, adapter::equals), services.credentials(), services.proxies()));
         }
 
         synchronized void leave(Lease lease) {
@@ -246,12 +251,16 @@ public final class AdapterHost implements AutoCloseable {
 
     /** The hosts, repositories and credentials that a target's embedded adapters may use; empty if it has none. */
     public Access access(TargetId target) {
-        return new ListedAccess(configured(target, _ -> true), services.credentials());
+        return new ListedAccess(configured(target, _ -> true), services.credentials(), services.proxies());
     }
 
     /** Access to what is listed, for the server's own use of an adapter's client. */
     public static Access access(AdapterAccess listed, CredentialSource credentials) {
-        return new ListedAccess(listed, credentials);
+        return access(listed, credentials, Proxies.NONE);
+    }
+
+    public static Access access(AdapterAccess listed, CredentialSource credentials, Proxies proxies) {
+        return new ListedAccess(listed, credentials, proxies);
     }
 
     private Stream<Embedded> embedded(TargetId target) {

@@ -6,6 +6,8 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.AdapterAccess;
 import java.math.BigInteger;
 import java.net.URI;
@@ -22,7 +24,8 @@ import java.util.regex.Pattern;
 
 /** Allows what a target's {@code adapter-access} lists. Names are compared as they are written, and never resolved. */
 final class ListedAccess implements Access {
-    private static final Pattern HOST = Pattern.compile("(?<host>\\[.*]|[^/:]+)(/(?<bits>\\d+))?(:(?<port>\\d+))?");
+    private static final Pattern HOST =
+            Pattern.compile("(?<proxy>(.*@)?)(?<host>\\[.*]|[^/:]+)(/(?<bits>\\d+))?(:(?<port>\\d+))?");
     private static final Pattern CREDENTIALS = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.\\-]{0,62}");
     /** Matches text that could escape from a listed folder of repositories. */
     private static final Pattern ESCAPE = Pattern.compile("(^|/)\\.\\.(/|$)|[%\\\\?#]");
@@ -32,12 +35,14 @@ final class ListedAccess implements Access {
 
     private final AdapterAccess listed;
     private final CredentialSource credentials;
+    private final Proxies proxies;
     /** The entries without a wildcard or a prefix length. There may be one for each of a thousand clusters. */
     private final Set<String> exactHosts = new HashSet<>();
 
     private final List<String> hostRanges = new ArrayList<>();
 
-    ListedAccess(AdapterAccess listed, CredentialSource credentials) {
+    ListedAccess(AdapterAccess listed, CredentialSource credentials, Proxies proxies) {
+        this.proxies = proxies;
         this.listed = listed;
         this.credentials = credentials;
         listed.hosts()
@@ -47,6 +52,19 @@ final class ListedAccess implements Access {
 
     @Override
     public void requireHost(URI address) throws BackendRefusedException {
+        if (ProxiedUri.proxy(address).isPresent()) {
+            throw new BackendRefusedException(address + " is behind a proxy, which this client cannot use");
+        }
+        requireRoute(address);
+    }
+
+    @Override
+    public Proxies proxies() {
+        return proxies;
+    }
+
+    @Override
+    public void requireRoute(URI address) throws BackendRefusedException {
         if (address.getHost() == null) {
             throw new BackendRefusedException("the address " + address + " has no valid host name");
         }
@@ -54,16 +72,23 @@ final class ListedAccess implements Access {
         int port = address.getPort() >= 0
                 ? address.getPort()
                 : PORTS.getOrDefault(String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT), -1);
-        if (!exactHosts.contains(host)
-                && !exactHosts.contains(host + ":" + port)
-                && hostRanges.stream().noneMatch(range -> covers(range, host, port))) {
-            throw refusal("host", port < 0 ? host : host + ":" + port);
+        String proxy = ProxiedUri.proxy(address).map(ProxiedUri::prefix).orElse("");
+        if (!exactHosts.contains(proxy + host)
+                && !exactHosts.contains(proxy + host + ":" + port)
+                && hostRanges.stream().noneMatch(range -> covers(range, proxy, host, port))) {
+            throw refusal("host", proxy + (port < 0 ? host : host + ":" + port));
+        }
+        if (proxy.isEmpty() && proxies.listensAt(host, port)) {
+            throw new BackendRefusedException(host + ":" + port
+                    + " is the address of a proxy. Name the proxy, and give the system's address at its site");
         }
     }
 
-    private static boolean covers(String range, String host, int port) {
+    private static boolean covers(String range, String proxy, String host, int port) {
         Matcher parts = HOST.matcher(range);
-        if (!parts.matches() || (parts.group("port") != null && Integer.parseInt(parts.group("port")) != port)) {
+        if (!parts.matches()
+                || !parts.group("proxy").equals(proxy)
+                || (parts.group("port") != null && Integer.parseInt(parts.group("port")) != port)) {
             return false;
         }
         String base = parts.group("host");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.AdapterAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -22,10 +23,33 @@ class ListedAccessTest {
     private ListedAccess access() {
         return new ListedAccess(
                 new AdapterAccess(
-                        List.of("Core.example.org:5000", "*.edge.example", "192.0.2.0/25:443", "[2001:db8::]/32"),
+                        List.of(
+                                "Core.example.org:5000",
+                                "*.edge.example",
+                                "192.0.2.0/25:443",
+                                "[2001:db8::]/32",
+                                "via-berlin@198.51.100.0/24",
+                                "via-berlin@upf:8080"),
                         List.of("/srv/git/one.git", "https://git.example.org/edge/*"),
                         List.of("netbox", "cluster-*")),
-                CredentialSource.below(folder));
+                CredentialSource.below(folder),
+                Proxies.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://via-berlin@198.51.100.7, true",
+        "http://via-berlin@upf:8080, true",
+        "http://via-paris@198.51.100.7, false",
+        "http://via-paris@upf:8080, false",
+        "http://198.51.100.7, false",
+        "http://upf:8080, false",
+        "http://via-berlin@core.example.org:5000, false",
+        "https://via-berlin@a.edge.example, false"
+    })
+    void hostIsListedWithItsProxy(URI address, boolean isAllowed) {
+        assertThat(passes(() -> access().requireRoute(address))).isEqualTo(isAllowed);
+        assertThat(passes(() -> access().requireHost(address))).isFalse();
     }
 
     private interface Check {

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 /** Speaks gNMI to each target's backend. Thread-safe. */
 public final class GnmiConnector implements Connector {
     private final CredentialSource credentials;
+    private final Proxies proxies;
     private final int messageBytesMax;
     private final AdapterHost adapters;
     private final Function<TargetId, Optional<LoadedModel>> models;
@@ -31,10 +33,12 @@ public final class GnmiConnector implements Connector {
      */
     public GnmiConnector(
             CredentialSource credentials,
+            Proxies proxies,
             int messageBytesMax,
             AdapterHost adapters,
             Function<TargetId, Optional<LoadedModel>> models) {
         this.models = models;
+        this.proxies = proxies;
         this.adapters = adapters;
         this.credentials = credentials;
         this.messageBytesMax = messageBytesMax;
@@ -44,7 +48,7 @@ public final class GnmiConnector implements Connector {
     public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
         ConnectionSettings.Embedded adapter = settings.adapter();
         Dialer dialer = adapter == null
-                ? new NetworkDialer(settings, contexts, credentials, messageBytesMax, reports)
+                ? new NetworkDialer(settings, contexts, credentials, proxies, messageBytesMax, reports)
                 : new InProcessDialer(adapters, target, adapter, reports);
         var connection = new GnmiConnection(dialer, onSession);
         connection.dial();

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.ModelData;
@@ -26,10 +27,10 @@ public final class GnmiProbe {
     }
 
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
-    public static Result of(ConnectionSettings settings, CredentialSource credentials) {
+    public static Result of(ConnectionSettings settings, CredentialSource credentials, Proxies proxies) {
         var result = new Result(false, "there is no address");
         try (var dialer =
-                new NetworkDialer(settings, new TlsContexts(), credentials, ANSWER_BYTES_MAX, Runnable::run)) {
+                new NetworkDialer(settings, new TlsContexts(), credentials, proxies, ANSWER_BYTES_MAX, Runnable::run)) {
             for (String address : dialer.addresses()) {
                 result = ask(dialer, address, settings.port());
                 if (result.answers()) {

@@ -4,6 +4,8 @@ import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.proxy.Proxies;
+import dev.trimtab.connections.proxy.ProxyException;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
 import io.grpc.CallCredentials;
@@ -11,12 +13,15 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.ProxyDetector;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +46,7 @@ final class NetworkDialer implements Dialer {
     private final int messageBytesMax;
     private final Executor reports;
     private final CredentialSource source;
+    private final Proxies proxies;
 
     /**
      * A dialer.
@@ -51,8 +57,10 @@ final class NetworkDialer implements Dialer {
             ConnectionSettings settings,
             TlsContexts contexts,
             CredentialSource source,
+            Proxies proxies,
             int messageBytesMax,
             Executor reports) {
+        this.proxies = proxies;
         this.reports = reports;
         this.settings = settings;
         this.contexts = contexts;
@@ -100,6 +108,9 @@ final class NetworkDialer implements Dialer {
                 .keepAliveTimeout(10, TimeUnit.SECONDS)
                 .keepAliveWithoutCalls(true)
                 .idleTimeout(3650, TimeUnit.DAYS);
+        if (settings.proxy() != null) {
+            builder.proxyDetector(through(settings.proxy(), address));
+        }
         if (!settings.security().tls()) {
             return builder.usePlaintext();
         }
@@ -116,6 +127,18 @@ final class NetworkDialer implements Dialer {
             }
             return builder.sslContext(tls.context());
         } catch (IllegalArgumentException | SSLException e) {
+            throw new DialException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ProxyDetector through(String proxy, String address) throws DialException {
+        try {
+            var route = HttpConnectProxiedSocketAddress.newBuilder()
+                    .setProxyAddress(proxies.bridge(proxy).address())
+                    .setTargetAddress(InetSocketAddress.createUnresolved(address, settings.port()))
+                    .build();
+            return _ -> route;
+        } catch (ProxyException e) {
             throw new DialException(String.valueOf(e.getMessage()));
         }
     }
@@ -147,7 +170,9 @@ final class NetworkDialer implements Dialer {
 
     @Override
     public String explain(String address, Status status) {
-        return ConnectionProblem.of(address, settings, status);
+        return Optional.ofNullable(settings.proxy())
+                .flatMap(proxy -> proxies.problem(proxy, address, settings.port()))
+                .orElseGet(() -> ConnectionProblem.of(address, settings, status));
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.SetRequest;
@@ -320,7 +321,8 @@ class ConnectionTest {
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
                 false);
-        backend = new GnmiConnector(CredentialSource.below(folder), 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+        backend = new GnmiConnector(
+                        CredentialSource.below(folder), Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
@@ -157,8 +158,9 @@ class GnmiBackendTest {
                 null,
                 DeviceProfile.STANDARD,
                 null,
-                telemetry);
-        backend = new GnmiConnector(CredentialSource.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+                telemetry, null);
+        backend = new GnmiConnector(
+                        CredentialSource.NONE, Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
     }

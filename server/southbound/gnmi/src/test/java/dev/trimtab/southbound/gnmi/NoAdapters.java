@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -23,6 +24,7 @@ final class NoAdapters {
                     ConfigStore.inMemory(),
                     0,
                     CredentialSource.NONE,
+                    Proxies.NONE,
                     Keyring.inMemory(),
                     () -> {}));
 

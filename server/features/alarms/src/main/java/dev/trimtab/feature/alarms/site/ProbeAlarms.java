@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProbeAlarms implements AlarmSource, AutoCloseable {
     static final AlarmType FAILING = new AlarmType(
             "probe-failing", "A phone at the site cannot use the network. Check cells, user plane and core.");
-    private static final AlarmType SILENT = new AlarmType(
+    static final AlarmType SILENT = new AlarmType(
             "probe-silent", "Check the probe, the site's Prometheus, and that adapter-access lists its host.");
     private static final String QUERY =
             "{__name__=~\"aetheredge_(e2e_tests_ok|e2e_tests_down|in_maintenance_window|connect_test_ok|last_update)\"}";
@@ -78,7 +78,8 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
             Instant started,
             CompletableFuture<Answer> answer,
             @Nullable Answer before) {
-        @Nullable Answer newest() {
+        @Nullable
+        Answer newest() {
             return answer.isDone() ? answer.join() : before;
         }
     }

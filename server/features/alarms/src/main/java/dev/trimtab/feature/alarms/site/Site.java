@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.site;
 
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.Resource;
@@ -8,6 +9,8 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +61,16 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
     /** An entry of one of its lists, whose key is called as the list is. */
     Resource entry(String list, String id) {
         return Resource.of(target, path.child(new PathElement(list, Map.of(list + "-id", id))));
+    }
+
+    /** One of its endpoints, with the proxy that it is behind. A text that is no URL stays as it is. */
+    String route(String url) {
+        try {
+            return ProxiedUri.of(new URI(url), config.text("proxy"), config.texts("no-proxy"))
+                    .toString();
+        } catch (URISyntaxException _) {
+            return url;
+        }
     }
 
     /** For a sentence. */

@@ -12,9 +12,11 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.feature.alarms.source.ProxyAlarms;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -72,13 +74,19 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
                 var parts = new Parts(site, systems);
                 userPlanes(site, parts, findings, unmeasured);
                 cores(site, parts, findings);
+                if (site.config().at("proxy").exists()) {
+                    AlarmId proxy = ProxyAlarms.id(site.config().text("proxy"));
+                    Stream.of(LOST, USER_PLANE, ProbeAlarms.SILENT)
+                            .forEach(type -> findings.explain(proxy, type.at(site.resource())));
+                }
                 if (parts.count(probes.works(site)).isLost()) {
                     findings.raise(new Finding(
                                     LOST.at(site.resource()),
                                     Severity.CRITICAL,
                                     "The " + site.name() + " is lost. These are down: " + String.join(", ", parts.down))
                             .causing(parts.effects)
-                            .causingAllBelow());
+                            .causingAllBelow()
+                            .after(site.config().at("proxy").exists() ? ProxyAlarms.SETTLING : Duration.ZERO));
                 } else if (!parts.hasWorking) {
                     unknown.add(LOST.at(site.resource()));
                 }
@@ -161,7 +169,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         }
 
         List<DataNode> systemsAt(String url) {
-            return authority(url).isEmpty() ? List.of() : systems.getOrDefault(authority(url), List.of());
+            return authority(url).isEmpty() ? List.of() : systems.getOrDefault(authority(site.route(url)), List.of());
         }
 
         /** Whether the system at a URL answers. One that cannot be read says nothing until it fails. */

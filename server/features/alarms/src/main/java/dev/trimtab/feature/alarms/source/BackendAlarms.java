@@ -2,6 +2,8 @@ package dev.trimtab.feature.alarms.source;
 
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
@@ -16,6 +18,7 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,6 +72,7 @@ public final class BackendAlarms implements AlarmSource {
     private final InstantSource clock;
     private final Instant started;
     private final TargetFindings found;
+    private final SystemSection<ProxyList> proxyList;
     private final Multiset<TargetId> unsettled = TreeMultiset.create();
     private volatile List<TargetId> notInSync = List.of();
 
@@ -76,6 +81,7 @@ public final class BackendAlarms implements AlarmSource {
         this.targets = targets;
         this.clock = clock;
         this.found = new TargetFindings(targets, Aspect.STATUS);
+        this.proxyList = ProxyList.section(targets);
         this.started = clock.instant();
     }
 
@@ -102,6 +108,7 @@ public final class BackendAlarms implements AlarmSource {
     public List<AlarmType> types() {
         return List.of(
                 AlarmType.BACKEND_UNREACHABLE,
+                ProxyAlarms.DOWN,
                 AlarmType.BACKEND_REFUSED,
                 DRIFTED,
                 NOT_VERIFIED,
@@ -126,24 +133,29 @@ public final class BackendAlarms implements AlarmSource {
 
     @Override
     public boolean isIdle() {
-        return true;
+        return proxyList.in(targets).byName().isEmpty();
     }
 
     @Override
     public void check(Findings findings) {
         boolean isStarting = clock.instant().isBefore(started.plus(STARTING));
-        found.check(isStarting, (view, own) -> check(view.snapshot().target(), new Unknown(isStarting), own), findings);
+        var proxies = ProxyAlarms.of(targets);
+        proxies.check(proxyList.in(targets).byName().keySet(), findings);
+        found.check(
+                List.of(isStarting, proxies),
+                (view, own) -> check(view.snapshot().target(), new Unknown(isStarting), proxies, own),
+                findings);
         unsettled.elementSet().removeIf(target -> targets.findLoaded(target).isEmpty());
         notInSync = List.copyOf(unsettled);
     }
 
-    private void check(TargetId target, Unknown unknown, Findings findings) {
+    private void check(TargetId target, Unknown unknown, ProxyAlarms proxies, Findings findings) {
         DataNode state = status(targets, target);
         Map<String, DataNode> named = state.entries("backend", "name");
         unsettled.setCount(target, 0);
         for (String name : targets.backends(target)) {
             DataNode own = named.isEmpty() ? state : named.getOrDefault(name, DataNode.MISSING);
-            new OneBackend(targets, target, name, own, findings, unknown).check();
+            new OneBackend(targets, target, name, own, findings, unknown, proxies).check();
             if (!isSettled(own)) {
                 unsettled.add(target);
             }
@@ -198,7 +210,13 @@ public final class BackendAlarms implements AlarmSource {
     }
 
     private record OneBackend(
-            Targets targets, TargetId target, String name, DataNode state, Findings findings, Unknown unknown) {
+            Targets targets,
+            TargetId target,
+            String name,
+            DataNode state,
+            Findings findings,
+            Unknown unknown,
+            ProxyAlarms proxies) {
         void check() {
             String sync = state.text("sync");
             boolean isConnected = state.text("connection").equals("connected");
@@ -231,7 +249,7 @@ public final class BackendAlarms implements AlarmSource {
                         Duration delay = error.isEmpty()
                                 ? STARTING
                                 : isConnected && ofSystems.contains("waiting") ? SYSTEM_NAMED : Duration.ZERO;
-                        findings.raise(unreachable(isConnected, error).after(delay));
+                        raiseUnreachable(unreachable(isConnected, error).after(delay));
                     }
                     add(unknown.lasting, name, DRIFTED, NOT_VERIFIED);
                     if (!isConnected
@@ -271,6 +289,19 @@ public final class BackendAlarms implements AlarmSource {
                     }
                 }
             }
+        }
+
+        /** The address of a system, in its name or its error, says which proxy it is behind. */
+        private void raiseUnreachable(Finding finding) {
+            connection()
+                    .map(ConnectionSettings::proxy)
+                    .or(() -> ProxiedUri.proxyIn(finding.text()))
+                    .ifPresentOrElse(
+                            proxy -> proxies.raiseBehind(proxy, finding, findings), () -> findings.raise(finding));
+        }
+
+        private Optional<ConnectionSettings> connection() {
+            return targets.settings(target).map(settings -> settings.backends().get(name));
         }
 
         private void checkSaved(boolean isConnected) {
@@ -320,7 +351,7 @@ public final class BackendAlarms implements AlarmSource {
             unknown.told.add(id);
             switch (status) {
                 case "unreachable" ->
-                    findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
+                    raiseUnreachable(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case "refused" ->
                     findings.raise(ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system), system));
                 case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
@@ -352,8 +383,7 @@ public final class BackendAlarms implements AlarmSource {
             if (parts.matches()) {
                 return "The " + parts.group(1).replace('-', ' ') + " " + parts.group(2);
             }
-            return targets.settings(target)
-                    .map(settings -> settings.backends().get(name))
+            return connection()
                     .map(ConnectionSettings::adapter)
                     .map(adapter -> "The " + adapter.name() + " system at " + system)
                     .orElse(system);
