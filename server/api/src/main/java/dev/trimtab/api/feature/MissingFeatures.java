@@ -35,7 +35,7 @@ final class MissingFeatures implements AdmissionCheck {
             "hints",
             "workflows",
             "logging",
-            "retention",
+            "proxies", "retention",
             "backups");
 
     private final List<Instance> unread;
