@@ -47,8 +47,9 @@ paths:
               required: [address]
               additionalProperties: false
               properties:
-                address: {type: string, maxLength: 253}
+                address: {type: string, maxLength: 253, description: 'For a device that calls home, the fingerprint of its host key.'}
                 port: {type: integer, minimum: 1, maximum: 65535, default: 830}
+                proxy: {type: string, maxLength: 63, description: The name of the proxy that leads to the device.}
       responses:
         <<: *tried-out-responses
         '200':
@@ -80,12 +81,13 @@ paths:
               required: [address, credentials]
               additionalProperties: false
               properties:
-                address: {type: string, maxLength: 253}
+                address: {type: string, maxLength: 253, description: 'For a device that calls home, the fingerprint of its host key.'}
                 port: {type: integer, minimum: 1, maximum: 65535, default: 830}
                 credentials: {type: string, maxLength: 63}
                 profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal, netconf-sha1, netconf-generic, junos, ios-xe, ios-xr, sr-os, huawei, netopeer2, netconfd]}
                 implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports, deviations and identities. * stands for any characters.'}
                 skip-missing: {type: boolean, default: false, description: A module in implement that the device lacks is only a warning.}
+                proxy: {type: string, maxLength: 63, description: The name of the proxy that leads to the device.}
       responses:
         <<: *tried-out-responses
         '200':
@@ -99,3 +101,35 @@ paths:
                 properties:
                   model: {type: object, additionalProperties: true, description: The body with which the model is added.}
                   warnings: {type: array, items: {type: string}}
+  /api/v1/netconf/callers:
+    get:
+      operationId: listCallers
+      x-right: guarded-read
+      tags: [data]
+      summary: List the NETCONF devices that have called home and have no target
+      description: For administrators. The leader remembers the newest 1,000.
+      responses:
+        <<: *read
+        '200':
+          description: The devices, the newest call first.
+          content:
+            application/json:
+              schema:
+                title: CallerList
+                type: object
+                required: [listening, callers]
+                properties:
+                  listening: {type: boolean, description: False without the setting call-home-port.}
+                  callers:
+                    type: array
+                    items:
+                      title: UnknownCaller
+                      type: object
+                      required: [fingerprint, type, address, last-call, connected]
+                      properties:
+                        fingerprint: {type: string}
+                        type: {type: string, description: The type of the host key.}
+                        address: {type: string, description: The source of its last call.}
+                        last-call: {type: string, format: date-time}
+                        connected: {type: boolean}
+        '403': {$ref: '#/components/responses/Denied'}
