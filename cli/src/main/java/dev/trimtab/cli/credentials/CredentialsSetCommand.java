@@ -57,7 +57,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(
             names = "--ssh-host",
             paramLabel = "HOST[:PORT]",
-            description = "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it")
+            description = "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
@@ -109,11 +109,11 @@ final class CredentialsSetCommand implements Callable<Integer> {
     private String acceptedKey(ApiClient api, String host) throws IOException {
         DeviceAddress device = DeviceAddress.parse(host);
         HostKeyDto key = Call.of(CredentialsApi.FETCH_HOST_KEY)
-                .body(new HostKeyRequestDto(device.host(), device.port()))
+                .body(new HostKeyRequestDto(device.host(), device.port(), device.proxy()))
                 .send(api);
         String shown = Plain.line("{} shows the host key {} {}", host, key.type(), key.fingerprint());
         boolean isAccepted = fingerprints.isEmpty()
-                ? terminal.agrees(shown + ". Is it the device's?")
+                ? host.equals(key.fingerprint()) || terminal.agrees(shown + ". Is it the device's?")
                 : fingerprints.contains(key.fingerprint());
         if (!isAccepted) {
             throw new WrongInputException(shown + ", which was not accepted; nothing was stored");

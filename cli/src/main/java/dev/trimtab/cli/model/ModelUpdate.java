@@ -63,16 +63,17 @@ final class ModelUpdate {
                         + " has no NETCONF device; add the new version from files, and use 'migrate'"));
         ModelDto present =
                 Call.of(ModelsApi.GET_MODEL, target.model(), target.version()).send(api);
-        JsonNode address = connection.path("address");
+        boolean callsHome = connection.has("call-home");
+JsonNode address = connection.path(callsHome ? "call-home" : "address");
         var question = new DeviceModelRequestDto(
                 (address.isArray() ? address.path(0) : address).asText(),
-                connection.path("port").asInt(DeviceAddress.PORT),
+                callsHome ? null : connection.path("port").asInt(DeviceAddress.PORT),
                 connection.path("credentials").asText(),
                 null,
                 wanted.isEmpty()
                         ? present.modules().stream().map(ModelModuleDto::name).toList()
                         : wanted,
-                wanted.isEmpty());
+                wanted.isEmpty(), connection.path("proxy").textValue());
         ObjectNode entry = ModelsAddCommand.fetch(api, question, terminal).put("title", present.title());
         for (String setting : List.of("quirk", "preferred-module", "xpath-extension")) {
             List<JsonNode> values = Stream.concat(entry.path(setting).valueStream(), setting(api, present, setting))

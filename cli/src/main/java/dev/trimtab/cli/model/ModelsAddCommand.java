@@ -54,7 +54,7 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(
             names = "--from-device",
             paramLabel = "HOST[:PORT]",
-            description = "fetches the YANG from a NETCONF device instead of files, with its features and deviations")
+            description = "fetches the YANG from a NETCONF device instead of files, with its features and deviations. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
     private @Nullable String device;
 
     @Option(names = "--credentials", paramLabel = "NAME", description = "the server's credentials for that device")
@@ -223,7 +223,7 @@ final class ModelsAddCommand implements Callable<Integer> {
         }
         DeviceAddress address = DeviceAddress.parse(device);
         var question = new DeviceModelRequestDto(
-                address.host(), address.port(), credentials, profile, List.copyOf(implemented), null);
+                address.host(), address.port(), credentials, profile, List.copyOf(implemented), null, address.proxy());
         try (ApiClient api = server.connect()) {
             return fetch(api, question, terminal);
         }

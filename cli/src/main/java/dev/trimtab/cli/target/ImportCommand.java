@@ -63,7 +63,10 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out, or 830 with --netconf")
     private int port;
 
-    @Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
+    @Option(names = "--call-home", paramLabel = "SHA256:...", description = "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'")
+private String caller = "";
+
+@Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
     private String model = "";
 
     @Option(names = "--credentials", paramLabel = "FOLDER", description = "the server's credentials for the device")
@@ -117,16 +120,17 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (observes && address.isEmpty()) {
+        if (!caller.isEmpty() && !address.isEmpty()) { throw new WrongInputException("give one of --address and --call-home"); }
+if (observes && !addsTarget()) {
             throw new WrongInputException(
                     "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
         }
-        if (netconf && address.isEmpty()) {
+        if (netconf && !addsTarget()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
         selector.requireThisOr(target);
         if (selector.isGiven()
-                && (waits || !(address + model + credentials + profile).isEmpty() || port != 0 || plain)) {
+                && (waits || !(address + caller + model + credentials + profile).isEmpty() || port != 0 || plain)) {
             throw new WrongInputException("--selector takes neither --wait nor the settings of a new target");
         }
         try (ApiClient api = server.connect()) {
@@ -137,7 +141,7 @@ public final class ImportCommand implements Callable<Integer> {
                         .filter("dry-run", dryRun ? "true" : "");
                 return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
             }
-            if (!address.isEmpty()) {
+            if (addsTarget()) {
                 Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);
                 if (output.forPeople() && !dryRun) {
                     terminal.out().println(Plain.line("target {} added", target));
@@ -227,7 +231,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private @Nullable String chosenPaths() {
+    private boolean addsTarget() { return !address.isEmpty() || !caller.isEmpty(); }
+
+private @Nullable String chosenPaths() {
         return paths.isEmpty() ? null : String.join(",", paths);
     }
 
@@ -236,11 +242,11 @@ public final class ImportCommand implements Callable<Integer> {
         if (parts.length != 2) {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
         }
-        ObjectNode connection = Json.object().put("address", address);
+        ObjectNode connection = caller.isEmpty() ? Json.object().put("address", address) : Json.object().put("call-home", caller).put("protocol", "netconf");
         if (terminal.isInteractive()) {
             connection.put("drift", "report");
         }
-        if (netconf) {
+        if (netconf && caller.isEmpty()) {
             connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
         }
         if (port != 0) {

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Tells an administrator whether a system answers, and accepts a login: {@code POST /api/v1/targets/{target}/connection-test}. It only reads,
  * and only where the real connection may. See ADR 106.
  */
-record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials) {
+record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials, CallHome callHome) {
 
     private static final int URL_MAX = 2048;
 
@@ -103,7 +105,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
                         .filter(one -> backend(system, target, name).equals(Optional.of(one)))
                         .orElseThrow(() -> new BackendRefusedException(target + " has no such backend on the network"));
                 if (settings.netconf() != null) {
-                    yield netconf(settings, source);
+                    yield netconf(new NetconfProbe(settings, source, new DeviceRoutes(proxies, callHome)));
                 }
                 GnmiProbe.Result result = GnmiProbe.of(settings, source, proxies);
                 yield result.answers()
@@ -114,9 +116,9 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
         };
     }
 
-    private static ConnectionOutcome netconf(ConnectionSettings settings, CredentialSource source) {
+    private static ConnectionOutcome netconf(NetconfProbe probe) {
         try {
-            return ConnectionOutcome.ok(new NetconfProbe(settings, source).describe());
+            return ConnectionOutcome.ok(probe.describe());
         } catch (IOException e) {
             return ConnectionOutcome.failed(String.valueOf(e.getMessage()));
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.access.credentials.CredentialReport;
 import dev.trimtab.access.credentials.CredentialValidation;
 import dev.trimtab.access.credentials.ServerCredentials;
@@ -20,7 +21,7 @@ import java.util.List;
  *
  * @param folders has the folders of credentials
  */
-record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) implements Feature {
+record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes) implements Feature {
     /** Nothing announces a new folder. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -36,9 +37,10 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) im
 
     @Override
     public void routes(RestApi api) {
-        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()));
+        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()), deviceRoutes.callHome());
         api.routes().answer(CredentialsApi.TEST_CONNECTION, probe::post);
-        var devices = new NetconfResource(kernel, changeSets, probe.credentials());
+        var devices = new NetconfResource(kernel, changeSets, probe.credentials(), deviceRoutes);
+api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);
         api.routes().answer(CredentialsApi.FETCH_HOST_KEY, devices::hostKey);
         api.routes().answerJson(CredentialsApi.FETCH_DEVICE_MODEL, devices::model);
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -29,12 +31,12 @@ public final class FeatureList {
     /** Their makers; {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
             Path data,
-            Path credentials,
+            Path credentials, CallHome callHome,
             UnrestoredTargets unrestored,
             Function<TargetId, Access> access,
             KeysFeature.Local keys) {
         return List.of(
-                p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials),
+                p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials, new DeviceRoutes(p.base().proxies(), callHome)),
                 p -> new KeysFeature(
                         p.kernel(),
                         p.base().audit(),

@@ -1,5 +1,8 @@
 package dev.trimtab.app;
 
+import dev.trimtab.contract.credentials.UnknownCallerDto;
+import dev.trimtab.contract.credentials.CallerListDto;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.credentials.ServerCredentials;
@@ -43,23 +46,44 @@ final class NetconfResource {
     private final Kernel kernel;
     private final ChangeSets changeSets;
     private final ServerCredentials credentials;
+private final DeviceRoutes routes;
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
-    @FunctionalInterface
+    /** A device as a request names it. */
+private record Device(String address, @Nullable Integer port, @Nullable String proxy) {
+boolean isOf(ConnectionSettings settings) {
+return settings.addresses().equals(List.of(address)) && Objects.equals(settings.proxy(), proxy) && (settings.callsHome() ? port == null : settings.port() == Objects.requireNonNullElse(port, PORT));
+}
+
+ObjectNode connection() {
+ObjectNode connection = ConnectionSettings.isFingerprint(address) ? Json.object().put("call-home", address) : Json.object().put("address", address).put("port", PORT);
+if (port != null) { connection.put("port", port); }
+if (proxy != null) { connection.put("proxy", proxy); }
+return connection.put("protocol", "netconf");
+}
+}
+
+@FunctionalInterface
     private interface Question<T> {
         T ask(NetconfProbe device) throws IOException;
     }
 
-    NetconfResource(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials) {
+    NetconfResource(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials, DeviceRoutes routes) {
         this.kernel = kernel;
         this.changeSets = changeSets;
         this.credentials = credentials;
-    }
+this.routes = routes;
+}
+
+CallerListDto callers(Call<?> call) {
+TriedSettings.requireAdministrator(kernel.authorizer(), call.principal(), "list callers");
+return new CallerListDto(routes.callHome().isListening(), routes.callHome().unknown().stream().map(one -> new UnknownCallerDto(one.key().fingerprint(), one.key().type(), one.address(), one.lastCall(), one.isConnected())).toList());
+}
 
     HostKeyDto hostKey(Call<HostKeyRequestDto> call) {
         HostKeyRequestDto body = body(call);
         HostKey key =
-                ask(allowed(call.principal(), body.address(), body.portOr(PORT), null, null), NetconfProbe::hostKey);
+                ask(allowed(call.principal(), new Device(body.address(), body.port(), body.proxy()), null, null), NetconfProbe::hostKey);
         return new HostKeyDto(key.type(), key.fingerprint(), key.line());
     }
 
@@ -70,7 +94,7 @@ final class NetconfResource {
             throw Json.malformed("implement has names of modules, each with at most three *");
         }
         ConnectionSettings settings =
-                allowed(call.principal(), body.address(), body.portOr(PORT), body.profile(), body.credentials());
+                allowed(call.principal(), new Device(body.address(), body.port(), body.proxy()), body.profile(), body.credentials());
         return ask(settings, device -> device.model(wanted, body.skipMissingOr(false)));
     }
 
@@ -85,7 +109,7 @@ final class NetconfResource {
                     .asException();
         }
         try {
-            return question.ask(new NetconfProbe(settings, credentials));
+            return question.ask(new NetconfProbe(settings, credentials, routes));
         } catch (IOException e) {
             throw new Failure.FailedPrecondition("asking the device failed: " + e.getMessage()).asException();
         } finally {
@@ -95,22 +119,18 @@ final class NetconfResource {
 
     /** @param login null if none is used */
     private ConnectionSettings allowed(
-            Principal principal, String address, int port, @Nullable String profile, @Nullable String login) {
+            Principal principal, Device device, @Nullable String profile, @Nullable String login) {
         return kernel.targets().all().stream()
                 .flatMap(view -> kernel.targets().settings(view.snapshot().target()).stream())
                 .flatMap(target -> target.backends().values().stream())
                 .filter(one -> one.netconf() != null
-                        && one.addresses().equals(List.of(address))
-                        && one.port() == port
+                        && device.isOf(one)
                         && profile == null)
                 .filter(one -> login == null || login.equals(one.security().credentials()))
                 .findFirst()
                 .orElseGet(() -> tried(
                         principal,
-                        Json.object()
-                                .put("protocol", "netconf")
-                                .put("address", address)
-                                .put("port", port)
+                        device.connection()
                                 .put("profile", Objects.requireNonNullElse(profile, "standard"))
                                 .put("credentials", Objects.requireNonNullElse(login, "none"))));
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.app;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.TargetView;
@@ -20,7 +22,7 @@ import java.util.function.Function;
 record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connector, AutoCloseable {
     static Protocols of(
             CredentialSource credentials,
-            Proxies proxies,
+            Proxies proxies, CallHome callHome,
             int messageBytesMax,
             AdapterHost adapters,
             Leadership leadership,
@@ -29,7 +31,7 @@ record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connec
                 target -> targets.find(target).map(TargetView::model);
         return new Protocols(
                 new GnmiConnector(credentials, proxies, messageBytesMax, adapters, models),
-                new NetconfConnector(credentials, messageBytesMax, leadership, models));
+                new NetconfConnector(credentials, new DeviceRoutes(proxies, callHome), messageBytesMax, leadership, models));
     }
 
     @Override

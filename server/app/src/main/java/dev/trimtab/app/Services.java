@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.access.audit.AuditBackup;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.CredentialVerifier;
@@ -58,6 +59,7 @@ final class Services implements AutoCloseable {
     private final CloseStack parts = new CloseStack();
     private final Clock clock = Clock.systemUTC();
     private final Adapters adapters = new Adapters();
+private final CallHome callHome = parts.keep(new CallHome());
     private final ServerConfig config;
     private final Standby standby;
     private final Targets targets;
@@ -113,7 +115,7 @@ final class Services implements AutoCloseable {
                     FeatureList.of(
                             config.data(),
                             config.credentials(),
-                            southbound.unrestored(),
+                            callHome, southbound.unrestored(),
                             host::access,
                             new KeysFeature.Local(
                                     new DataKeys(store.reencryption(), () -> askForKeys(node), clock),
@@ -122,6 +124,7 @@ final class Services implements AutoCloseable {
                                     config.cluster().isPresent()))));
             this.platform = features.platform();
             startControllers(southbound, node);
+config.callHome().ifPresent(address -> callHome.listen(address.host(), address.port()));
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -148,7 +151,7 @@ final class Services implements AutoCloseable {
 
     private Southbound southbound(AdapterHost host, Host node) {
         var connector = parts.keep(Protocols.of(
-                credentials(), proxies, config.limits().messageBytesMax(), host, standby.store(), targets));
+                credentials(), proxies, callHome, config.limits().messageBytesMax(), host, standby.store(), targets));
         var southbound = new Southbound(
                 standby.store(),
                 targets,

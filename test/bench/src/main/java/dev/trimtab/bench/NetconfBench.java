@@ -1,5 +1,6 @@
 package dev.trimtab.bench;
 
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.connections.Credentials;
@@ -102,7 +103,7 @@ record NetconfBench(Path folder) {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, file -> file.getValue().asText()));
         return new NetconfConnector(
-                name -> Credentials.of(name, files), 64 << 20, new Leadership() {}, _ -> Optional.of(model));
+                name -> Credentials.of(name, files), DeviceRoutes.none(), 64 << 20, new Leadership() {}, _ -> Optional.of(model));
     }
 
     private static Backend connect(Netconfd device, NetconfConnector connector) throws InterruptedException {

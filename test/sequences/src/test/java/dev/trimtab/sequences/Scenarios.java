@@ -1,5 +1,6 @@
 package dev.trimtab.sequences;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
@@ -46,7 +47,7 @@ final class Scenarios {
                 LOADED.computeIfAbsent(scenario, Scenarios::load),
                 (data, unrestored) -> FeatureList.of(
                         data,
-                        data,
+                        data, new CallHome(),
                         unrestored,
                         _ -> {
                             throw new IllegalStateException("no scenario has an adapter");

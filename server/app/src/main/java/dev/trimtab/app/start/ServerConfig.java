@@ -62,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  * @param gnmi where gNMI is served; {@code gnmi-address}, {@code gnmi-port}, default 127.0.0.1 and 9339
  * @param gnmiTarget the target of gNMI requests that name none; {@code gnmi-target}, without it they are refused
  * @param rest where REST is served; {@code rest-address}, {@code rest-port}, default 127.0.0.1 and 8080
+ * @param callHome where the leader takes the calls of NETCONF devices; {@code call-home-port}, without it nowhere
  * @param http how REST is served
  * @param tls certificate and key; {@code tls-certificate} and {@code tls-key}, both or neither; without them the server binds to
  *     loopback addresses only
@@ -84,7 +85,7 @@ public record ServerConfig(
         AdapterConfig adapters,
         Address gnmi,
         Optional<TargetId> gnmiTarget,
-        Address rest,
+        Address rest, Optional<Address> callHome,
         HttpSettings http,
         Optional<TlsSettings> tls,
         Optional<ClientCertificates> clients,
@@ -239,7 +240,7 @@ public record ServerConfig(
                 settings.adapters(Path.of(settings.text("data", "data"))),
                 new Address(settings.text("gnmi-address", "127.0.0.1"), settings.number("gnmi-port", 0, 65535, 9339)),
                 settings.target("gnmi-target"),
-                new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)),
+                new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)), settings.callHome(),
                 new HttpSettings(
                         settings.origins("rest-origins"),
                         settings.url("rest-url"),
@@ -324,7 +325,15 @@ public record ServerConfig(
             return new DataKeyFile(file);
         }
 
-        Optional<BackupSchedule> backups(Path data) {
+        Optional<Address> callHome() {
+var address = new Address(text("call-home-address", "0.0.0.0"), number("call-home-port", 0, 65535, 0));
+if (values.containsKey("call-home-address") && !values.containsKey("call-home-port")) {
+throw new StartException("setting call-home-address needs call-home-port, which is usually 4334");
+}
+return Optional.of(address).filter(_ -> address.port() != 0);
+}
+
+Optional<BackupSchedule> backups(Path data) {
             @Nullable String folder = optional("backup-folder");
             var interval = Duration.ofMinutes(number("backup-interval-minutes", 1, 525_600, 1440));
             int keep = number("backup-keep", 1, 10_000, 7);

@@ -1,5 +1,6 @@
 package dev.trimtab.app.rest;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
@@ -27,7 +28,7 @@ public final class AllFeatures {
     static List<Function<Platform, Feature>> of(Path folder) {
         return FeatureList.of(
                 folder,
-                folder,
+                folder, new CallHome(),
                 new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}, _ -> {}),
                 _ -> {
                     throw new IllegalStateException("these tests have no adapters");

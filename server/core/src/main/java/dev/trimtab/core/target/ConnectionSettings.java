@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How to reach a backend, a gNMI or NETCONF server.
  *
- * @param addresses names or addresses, at least one; they are tried in turn
+ * @param addresses names or addresses, at least one; they are tried in turn. For a device that calls home, the fingerprint of its host key
  * @param port 1 to 65535; 0 for an adapter inside the server
  * @param exclusive whether all that the backend has configured is this target's, and may be replaced as a whole
  * @param deletesOnRemoval whether an adapter deletes the target's objects at its systems when the target is removed
@@ -68,7 +68,15 @@ public record ConnectionSettings(
                 null);
     }
 
-    public boolean isObserved() {
+    public boolean callsHome() {
+return isFingerprint(addresses.getFirst());
+}
+
+public static boolean isFingerprint(String address) {
+return address.startsWith("SHA256:");
+}
+
+public boolean isObserved() {
         return drift.policy() == Drift.Policy.OBSERVE;
     }
 

@@ -148,8 +148,9 @@ public final class TargetCatalog {
     private static @Nullable ConnectionSettings connection(
             Map<Path, List<String>> leaves, ModelId model, AdapterAccess access) {
         String adapter = optional(leaves, "/adapter");
-        String address = optional(leaves, "/address");
-        if (adapter == null && address == null) {
+        List<String> addresses = new ArrayList<>(all(leaves,  "/address"));
+addresses.addAll(all(leaves, "/call-home"));
+        if (adapter == null && addresses.isEmpty()) {
             return null;
         }
         Duration requestTimeout = seconds(leaves, "/request-timeout");
@@ -169,7 +170,6 @@ public final class TargetCatalog {
                     drift,
                     deletes);
         }
-        List<String> addresses = new ArrayList<>(all(leaves, "/address"));
         addresses.addAll(all(leaves, "/other-address"));
         DeviceProfile profile = DeviceProfile.named(leaf(leaves, "/profile"))
                 .with(name -> Optional.ofNullable(optional(leaves, "/" + name)));

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.netconf;
 
+import dev.trimtab.southbound.netconf.session.CallHome;
+import dev.trimtab.southbound.netconf.session.SshAddress;
+import dev.trimtab.southbound.netconf.session.HostKey;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.connections.CredentialSource;
@@ -15,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Opens sessions to one device, each with the credentials as they are at that moment. Thread-safe. */
-record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
+record DeviceDialer(Supplier<SshDialer> ssh, CallHome callHome, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     NetconfSession open() throws IOException {
         NetconfSettings netconf = requireNonNull(settings.netconf());
@@ -23,20 +26,39 @@ record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, Creden
         for (String address : settings.addresses()) {
             try {
                 var session = new NetconfSession(
-                        ssh.get().open(address, settings, credentials()),
+                        settings.callsHome() ? callHome.open(settings, credentials()) : ssh.get().open(SshAddress.of(address, settings), settings, credentials()),
                         netconf.offersBase11(),
                         settings.requestTimeout(),
                         replyBytesMax);
                 session.begin(Profiles.choose(netconf.profile(), session.capabilities()));
                 return session;
             } catch (IOException | RuntimeException e) {
-                failure = new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
+                failure = failure(address, e);
             }
         }
         throw failure;
     }
 
-    /** Changes when the login does. */
+    /** Does not log in. */
+HostKey hostKey() throws IOException {
+String address = settings.addresses().getFirst();
+try {
+return settings.callsHome() ? callHome.hostKey(settings) : ssh.get().hostKey(SshAddress.of(address, settings), settings.connectTimeout());
+} catch (IOException e) {
+throw failure(address, e);
+}
+}
+
+private IOException failure(String address, Exception cause) {
+return new IOException((settings.callsHome() ? address : SshAddress.of(address, settings)) + ": " + cause.getMessage(), cause);
+}
+
+/** Reports each call of a device that calls home, until the result is run. */
+Runnable watchCalls(Runnable onCall) {
+return settings.callsHome() ? callHome.claim(settings, this::credentials, onCall) : () -> {};
+}
+
+/** Changes when the login does. */
     int loginVersion() {
         try {
             return Stream.of("username", "password", "ssh-privatekey")

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.netconf;
 
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
@@ -31,6 +33,8 @@ final class NetconfConnection implements AutoCloseable {
     private final Leadership leadership;
     private final Runnable onSession;
     private final LostSession lost = new LostSession();
+private final Semaphore calls = new Semaphore(0);
+private final Runnable unwatchCalls;
     private final Thread thread = Thread.ofVirtual().name("trimtab-netconf").unstarted(this::run);
     private volatile @Nullable Live live;
     private volatile @Nullable NetconfSession reader;
@@ -47,6 +51,7 @@ final class NetconfConnection implements AutoCloseable {
         this.settings = settings;
         this.leadership = leadership;
         this.onSession = onSession;
+this.unwatchCalls = dialer.watchCalls(calls::release);
     }
 
     void start() {
@@ -95,7 +100,9 @@ final class NetconfConnection implements AutoCloseable {
                 int login = dialer.loginVersion();
                 boolean isLoginRefused = connect();
                 onSession.run();
-                Thread.sleep(RETRIES.beforeRedial(++failures));
+                if (calls.tryAcquire(RETRIES.beforeRedial(++failures).toMillis(), TimeUnit.MILLISECONDS)) {
+calls.drainPermits();
+}
                 for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) {
                     Thread.sleep(Duration.ofSeconds(1));
                 }
@@ -170,6 +177,7 @@ final class NetconfConnection implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+unwatchCalls.run();
         live().ifPresent(one -> one.session().close());
         thread.interrupt();
     }

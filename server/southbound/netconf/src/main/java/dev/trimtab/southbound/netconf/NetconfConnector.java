@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Speaks NETCONF to devices. Starts no thread before the first one. Thread-safe. */
 public final class NetconfConnector implements Connector, AutoCloseable {
     private final CredentialSource credentials;
+private final DeviceRoutes routes;
     private final int replyBytesMax;
     private final Leadership leadership;
     private final Function<TargetId, Optional<LoadedModel>> models;
@@ -33,11 +34,12 @@ public final class NetconfConnector implements Connector, AutoCloseable {
 
     /** A connector; {@code models} gives the present model of a target. */
     public NetconfConnector(
-            CredentialSource credentials,
+            CredentialSource credentials, DeviceRoutes routes,
             int replyBytesMax,
             Leadership leadership,
             Function<TargetId, Optional<LoadedModel>> models) {
         this.credentials = credentials;
+this.routes = routes;
         this.replyBytesMax = replyBytesMax;
         this.leadership = leadership;
         this.models = models;
@@ -51,7 +53,7 @@ public final class NetconfConnector implements Connector, AutoCloseable {
             return Optional.ofNullable(last.get()).orElseThrow(() -> Targets.notFound(target));
         };
         var connection = new NetconfConnection(
-                new DeviceDialer(this::ssh, settings, credentials, replyBytesMax),
+                new DeviceDialer(this::ssh, routes.callHome(), settings, credentials, replyBytesMax),
                 requireNonNull(settings.netconf()),
                 leadership,
                 onSession);
@@ -64,7 +66,7 @@ public final class NetconfConnector implements Connector, AutoCloseable {
             throw new IllegalStateException("the server is stopping");
         }
         if (ssh == null) {
-            ssh = new SshDialer();
+            ssh = new SshDialer(routes.proxies());
         }
         return ssh;
     }

@@ -15,43 +15,40 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Asks a device once, as the server's own connection would. Changes nothing there. */
-public record NetconfProbe(ConnectionSettings settings, CredentialSource credentials) {
+public record NetconfProbe(ConnectionSettings settings, CredentialSource credentials, DeviceRoutes routes) {
     private static final int REPLY_BYTES_MAX = 32 << 20;
     private static final List<String> USED =
             List.of("candidate", "writable-running", "rollback-on-error", "validate", "confirmed-commit", "startup");
 
     /** Does not log in. */
     public HostKey hostKey() throws IOException {
-        String address = settings.addresses().getFirst();
-        try (var ssh = new SshDialer()) {
-            return ssh.hostKey(address, settings.port(), settings.connectTimeout());
-        } catch (IOException e) {
-            throw new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
-        }
+        try (var ssh = new SshDialer(routes.proxies())) {
+return dialer(ssh).hostKey();
+}
     }
 
     /** The device's capabilities, as a message for the operator. */
     public String describe() throws IOException {
-        try (var ssh = new SshDialer();
-                NetconfSession session = open(ssh)) {
+        try (var ssh = new SshDialer(routes.proxies());
+                NetconfSession session = dialer(ssh).open()) {
             String offered = USED.stream().filter(session::has).collect(Collectors.joining(", "));
             return "The device answers in NETCONF " + (session.isBase11() ? "1.1" : "1.0")
                     + (offered.isEmpty() ? "" : ", and offers " + offered) + ". Its profile is "
-                    + session.profile().name();
+                    + session.profile().name() + (settings.callsHome() ? ". A changed password or key is tried only at its next call" : "");
         }
     }
 
     /** See {@link ModelDownload#fetch}. */
     public ObjectNode model(Set<String> wanted, boolean skipsMissing) throws IOException {
-        try (var ssh = new SshDialer();
-                NetconfSession session = open(ssh)) {
+        try (var ssh = new SshDialer(routes.proxies());
+                NetconfSession session = dialer(ssh).open()) {
             return new ModelDownload(session, ModelBounds.DEFAULT).fetch(wanted, skipsMissing);
         } catch (RpcException e) {
             throw new IOException("it does not list its modules: " + e.getMessage(), e);
         }
     }
 
-    private NetconfSession open(SshDialer ssh) throws IOException {
-        return new DeviceDialer(() -> ssh, settings, credentials, REPLY_BYTES_MAX).open();
+    private DeviceDialer dialer(SshDialer ssh) {
+return new DeviceDialer(() -> ssh, routes.callHome(), settings, credentials, REPLY_BYTES_MAX);
     }
 }

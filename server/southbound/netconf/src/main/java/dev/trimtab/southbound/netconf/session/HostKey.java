@@ -11,10 +11,10 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
  * @param line that pins it in {@code known_hosts}
  */
 public record HostKey(String type, String fingerprint, String line) {
-    static HostKey of(String address, int port, PublicKey key) {
+    static HostKey of(String host, PublicKey key) {
         return new HostKey(
                 KeyUtils.getKeyType(key),
                 KeyUtils.getFingerPrint(key),
-                (port == 22 ? address : "[" + address + "]:" + port) + " " + PublicKeyEntry.toString(key));
+                host + " " + PublicKeyEntry.toString(key));
     }
 }

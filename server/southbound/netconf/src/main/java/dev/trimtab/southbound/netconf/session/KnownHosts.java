@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf.session;
 
+import java.util.function.Predicate;
 import dev.trimtab.connections.Credentials;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -12,17 +13,31 @@ import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 
 /** The keys that the file {@code known_hosts} of some credentials pins for one host. */
 record KnownHosts(List<PublicKey> keys) {
-    static KnownHosts of(Credentials credentials, String address, int port) {
+    static KnownHosts of(Credentials credentials, SshAddress address) {
+return of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
+}
+
+/** For a device that calls home, whose address proves nothing. */
+static KnownHosts ofAnyHost(Credentials credentials) {
+return of(credentials, _ -> true);
+}
+
+/** The parser takes no {@code @} in a host's name. */
+private static String parsable(String text) {
+return text.replaceAll("(via-[a-z0-9.-]+)@", "$1_");
+}
+
+private static KnownHosts of(Credentials credentials, Predicate<KnownHostEntry> isOfHost) {
         List<PublicKey> pinned = new ArrayList<>();
         List<PublicKey> revoked = new ArrayList<>();
         try {
             for (String line : credentials.text("known_hosts").lines().toList()) {
-                KnownHostEntry entry = KnownHostEntry.parseKnownHostEntry(line);
+                KnownHostEntry entry = KnownHostEntry.parseKnownHostEntry(parsable(line));
                 if (entry == null) {
                     continue;
                 }
                 boolean isRevoked = "revoked".equals(entry.getMarker());
-                if (isRevoked || (entry.getMarker() == null && entry.isHostMatch(address, port))) {
+                if (isRevoked || (entry.getMarker() == null && isOfHost.test(entry))) {
                     (isRevoked ? revoked : pinned)
                             .add(entry.getKeyEntry().resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
                 }

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.netconf.session;
 
+import dev.trimtab.connections.proxy.Proxies;
+import java.net.InetSocketAddress;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
@@ -48,13 +50,10 @@ import org.jspecify.annotations.Nullable;
  * same credentials pin. All connections share its few threads. Thread-safe.
  */
 public final class SshDialer implements AutoCloseable {
-    private static final String KEY = "ssh-privatekey";
     private static final AttributeRepository.AttributeKey<Contact> CONTACT = new AttributeRepository.AttributeKey<>();
 
-    /** A connection keeps a buffer of up to this size. */
-    private static final long WINDOW_BYTES = 64 << 10;
-
-    private final SshClient client = SshClient.setUpDefaultClient();
+    private final SshClient client = SshClients.create();
+private final Proxies proxies;
     private final Set<Transport> open = ConcurrentHashMap.newKeySet();
 
     /** What one connection accepts, and the key that the device presented. */
@@ -68,9 +67,8 @@ public final class SshDialer implements AutoCloseable {
         }
     }
 
-    public SshDialer() {
-        client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
-        client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
+    public SshDialer(Proxies proxies) {
+this.proxies = proxies;
         client.setServerKeyVerifier((session, _, key) -> {
             Contact.of(session).shown().set(key);
             return Contact.of(session).pinned().has(key);
@@ -80,17 +78,10 @@ public final class SshDialer implements AutoCloseable {
             public void sessionCreated(Session session) {
                 preferPinned(session);
                 if (Contact.of(session).allowsSha1()) {
-                    addSha1(session);
+                    SshClients.addSha1(session);
                 }
             }
         });
-        CoreModuleProperties.NIO_WORKERS.set(client, 2);
-        CoreModuleProperties.TCP_NODELAY.set(client, true);
-        CoreModuleProperties.IDLE_TIMEOUT.set(client, Duration.ZERO);
-        CoreModuleProperties.WINDOW_SIZE.set(client, WINDOW_BYTES);
-        CoreModuleProperties.NIO2_READ_BUFFER_SIZE.set(client, 8 << 10);
-        CoreModuleProperties.PASSWORD_PROMPTS.set(client, 1);
-        CoreModuleProperties.PREFERRED_AUTHS.set(client, "publickey,password,keyboard-interactive");
         client.start();
     }
 
@@ -98,25 +89,16 @@ public final class SshDialer implements AutoCloseable {
     private static void preferPinned(Session session) {
         KnownHosts pinned = Contact.of(session).pinned();
         session.setSignatureFactories(session.getSignatureFactories().stream()
-                .filter(algorithm -> !algorithm.getName().contains("-cert-"))
+                
                 .sorted(Comparator.comparing(algorithm -> !pinned.signsWith(algorithm.getName())))
                 .toList());
     }
 
-    @SuppressWarnings("deprecation") // only where the operator allows it, and as the last choice
-    private static void addSha1(Session session) {
-        session.setKeyExchangeFactories(Stream.concat(
-                        session.getKeyExchangeFactories().stream(),
-                        Stream.of(BuiltinDHFactories.dhg14, BuiltinDHFactories.dhgex)
-                                .map(ClientBuilder.DH2KEX))
-                .toList());
-    }
-
     /** Asks a host for its key, and does not log in. So SHA-1 may be used: nothing secret is sent, and a person compares the key. */
-    public HostKey hostKey(String address, int port, Duration timeout) throws IOException {
+    public HostKey hostKey(SshAddress address, Duration timeout) throws IOException {
         var contact = new Contact(new KnownHosts(List.of()), true);
-        connect("trimtab", address, port, timeout, contact).close(true);
-        return HostKey.of(address, port, requireNonNull(contact.shown().get()));
+        connect("trimtab", address, timeout, contact).close(true);
+        return HostKey.of(address.inKnownHosts(), requireNonNull(contact.shown().get()));
     }
 
     /**
@@ -124,18 +106,17 @@ public final class SshDialer implements AutoCloseable {
      *
      * @throws dev.trimtab.connections.CredentialsException if a file is missing or wrong
      */
-    public Transport open(String address, ConnectionSettings settings, Credentials credentials) throws IOException {
-        int port = settings.port();
+    public Transport open(SshAddress address, ConnectionSettings settings, Credentials credentials) throws IOException {
         Duration timeout = settings.connectTimeout();
         NetconfSettings netconf = requireNonNull(settings.netconf());
-        var contact = new Contact(KnownHosts.of(credentials, address, port), netconf.allowsSha1());
-        ClientSession session = connect(credentials.require("username").token(), address, port, timeout, contact);
+        var contact = new Contact(KnownHosts.of(credentials, address), netconf.allowsSha1());
+        ClientSession session = connect(credentials.require("username").token(), address, timeout, contact);
         try {
             PublicKey shown = requireNonNull(contact.shown().get());
             if (!contact.pinned().has(shown)) {
-                throw notPinned(address, port, shown, contact.pinned(), credentials.name());
+                throw notPinned(address, shown, contact.pinned(), credentials.name());
             }
-            logIn(session, credentials, timeout);
+            SshClients.logIn(session, credentials, timeout);
             return subsystem(session, netconf.sshSubsystem(), timeout);
         } catch (IOException | RuntimeException e) {
             session.close(true);
@@ -143,21 +124,23 @@ public final class SshDialer implements AutoCloseable {
         }
     }
 
-    private static IOException notPinned(String address, int port, PublicKey shown, KnownHosts pinned, String name) {
-        HostKey key = HostKey.of(address, port, shown);
+    private static IOException notPinned(SshAddress address, PublicKey shown, KnownHosts pinned, String name) {
+        HostKey key = HostKey.of(address.inKnownHosts(), shown);
         return new IOException("its host key " + (pinned.keys().isEmpty() ? "is not accepted yet" : "has changed")
                 + ": it shows " + key.type() + " " + key.fingerprint()
                 + ". If that is the device's, pin it in known_hosts of the credentials: store them again with 'trimtab credentials set "
                 + name
-                + " ... --ssh-host " + (address.contains(":") ? "[" + address + "]" : address) + ":" + port + "'");
+                + " ... --ssh-host " + address.onCommandLine() + "'");
     }
 
     /** Returns when the host has shown its key. */
-    private ClientSession connect(String user, String address, int port, Duration timeout, Contact contact)
+    private ClientSession connect(String user, SshAddress address, Duration timeout, Contact contact)
             throws IOException {
-        ClientSession session;
+        String proxy = address.proxy();
+InetSocketAddress entrance = proxy == null ? InetSocketAddress.createUnresolved(address.host(), address.port()) : proxies.bridge(proxy).forward(address.host(), address.port(), timeout);
+ClientSession session;
         try {
-            session = client.connect(user, address, port, AttributeRepository.ofKeyValuePair(CONTACT, contact))
+            session = client.connect(user, entrance.getHostString(), entrance.getPort(), AttributeRepository.ofKeyValuePair(CONTACT, contact))
                     .verify(timeout, CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
                     .getSession();
         } catch (IOException | UnresolvedAddressException e) {
@@ -185,49 +168,10 @@ public final class SshDialer implements AutoCloseable {
         return session;
     }
 
-    private static void logIn(ClientSession session, Credentials credentials, Duration timeout) throws IOException {
-        String password = credentials.text("password");
-        if (password.isEmpty() && !credentials.has(KEY)) {
-            throw credentials.problem("SSH needs the file password or " + KEY);
-        }
-        if (credentials.has(KEY)) {
-            keys(credentials).forEach(session::addPublicKeyIdentity);
-        }
-        if (!password.isEmpty()) {
-            session.addPasswordIdentity(password);
-            session.setUserInteraction(new PasswordPrompt(password));
-        }
-        try {
-            session.auth().verify(timeout);
-        } catch (SshException e) {
-            throw e.getDisconnectCode() == SshConstants.SSH2_DISCONNECT_NO_MORE_AUTH_METHODS_AVAILABLE
-                    ? new LoginRefusedException("it refuses the login of the credentials '" + credentials.name() + "'")
-                    : new IOException("the login got no answer", e);
-        }
-    }
-
-    private static Iterable<KeyPair> keys(Credentials credentials) {
-        var text = new ByteArrayInputStream(credentials.require(KEY).bytes());
-        try {
-            return requireNonNull(SecurityUtils.loadKeyPairIdentities(null, NamedResource.ofName(KEY), text, null));
-        } catch (IOException | GeneralSecurityException | RuntimeException _) { // its message may quote the key
-            throw credentials.problem(KEY + " is no private key without a passphrase");
-        }
-    }
-
     private Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
-        ChannelSubsystem channel = session.createSubsystemChannel(name);
-        channel.setErr(OutputStream.nullOutputStream());
-        try {
-            channel.open().verify(timeout);
-        } catch (IOException e) {
-            throw new IOException("it accepts the login, but does not start NETCONF", e);
-        }
-        var closed = new CompletableFuture<Boolean>();
-        channel.addCloseFutureListener(_ -> closed.complete(true));
-        var transport = new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
+        Transport transport = SshClients.subsystem(session, name, timeout);
         open.add(transport);
-        var _ = closed.thenRun(() -> {
+        var _ = transport.closed().thenRun(() -> {
             open.remove(transport);
             Thread.startVirtualThread(() -> session.close(true));
         });
