@@ -169,7 +169,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
         throw Json.malformed("url must be an HTTP or HTTPS address without a login");
     }
 
-    private static AdapterAccess listed(TargetView system, TargetId target) {
+    static AdapterAccess listed(TargetView system, TargetId target) {
         JsonNode lists = read(system, TargetCatalog.entry(target).child("adapter-access"));
         return new AdapterAccess(
                 texts(lists.path("host")), texts(lists.path("repository")), texts(lists.path("credentials")));

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.adapter.kit.Access;
@@ -59,9 +60,7 @@ public final class FeatureList {
                 p -> new ApprovalsFeature(
                         p.kernel(), p.changeRequests(), p.base().identities().people()),
                 p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
-                p -> new TelemetryFeature(
-                        p.kernel(),
-                        p.base().logins(),
+                p -> new TelemetryFeature(p.kernel(), new Prometheus(p.base().logins(), p.base().proxies()), new ListedSites(p.kernel().targets(), p.base().proxies())::refusal,
                         p.base().instruments(),
                         p.history(),
                         p.changeSets(),

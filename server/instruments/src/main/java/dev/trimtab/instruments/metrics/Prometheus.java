@@ -1,5 +1,6 @@
 package dev.trimtab.instruments.metrics;
 
+import dev.trimtab.connections.proxy.Proxies;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,7 +26,7 @@ public final class Prometheus implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CredentialSource logins;
-    private final HttpClients clients = new HttpClients();
+    private final HttpClients clients;
 
     /** A Prometheus server; {@code credentials} is their name, or empty. */
     public record Server(String url, String credentials, Duration timeout) {}
@@ -46,6 +47,11 @@ public final class Prometheus implements AutoCloseable {
     }
 
     public Prometheus(CredentialSource logins) {
+this(logins, Proxies.NONE);
+}
+
+public Prometheus(CredentialSource logins, Proxies proxies) {
+this.clients = new HttpClients(proxies);
         this.logins = logins;
     }
 

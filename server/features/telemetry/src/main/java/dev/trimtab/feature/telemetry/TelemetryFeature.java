@@ -1,5 +1,7 @@
 package dev.trimtab.feature.telemetry;
 
+import dev.trimtab.feature.telemetry.dial.SiteAccess;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestApi;
@@ -35,7 +37,7 @@ public final class TelemetryFeature implements Feature {
 
     public TelemetryFeature(
             Kernel kernel,
-            CredentialSource logins,
+            Prometheus prometheus, SiteAccess sites,
             Instruments instruments,
             History history,
             ChangeSets changeSets,
@@ -51,7 +53,7 @@ public final class TelemetryFeature implements Feature {
         this.past = past;
         this.supervisor = supervisor;
         this.workflows = workflows;
-        dials = new Dials(kernel.targets(), logins, kernel.clock());
+        dials = new Dials(kernel.targets(), prometheus, sites, kernel.clock());
 
         instruments.metrics().leads(true);
     }

@@ -40,14 +40,18 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
         Bindings all = section.in(system);
         Map<String, Set<Path>> dials = new TreeMap<>();
-        all.dials().forEach(dial -> add(dial.leaf(), dial.setting(), dials));
+        all.dials().forEach(dial -> add(dial.leaf(), others(dial), dials));
         Map<String, Set<Path>> scrapes = new TreeMap<>();
-        all.scrapes().forEach(scrape -> add(scrape.leaf(), null, scrapes));
+        all.scrapes().forEach(scrape -> add(scrape.leaf(), List.of(), scrapes));
         return Stream.concat(rules("dial", dials), rules("scrape", scrapes)).toList();
     }
 
-    private static void add(LabelledLeaf leaf, @Nullable RulePattern setting, Map<String, Set<Path>> byModel) {
-        Stream.of(Stream.of(leaf.leaves()), leaf.labels().values().stream(), Stream.ofNullable(setting))
+    private static List<RulePattern> others(Dial dial) {
+return Stream.concat(Stream.ofNullable(dial.setting()), Stream.ofNullable(dial.prometheusFrom())).toList();
+}
+
+private static void add(LabelledLeaf leaf, List<RulePattern> others, Map<String, Set<Path>> byModel) {
+        Stream.of(Stream.of(leaf.leaves()), leaf.labels().values().stream(), others.stream())
                 .flatMap(some -> some)
                 .forEach(pattern -> byModel.computeIfAbsent(leaf.model(), _ -> new HashSet<>())
                         .add(pattern.path()));
@@ -73,21 +77,20 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         List<Violation> violations = new ArrayList<>();
         after.dials().stream()
                 .filter(dial -> !before.dials().contains(dial))
-                .forEach(dial -> problem(dial.leaf(), Dial::canShow, "a config false number or boolean", dial.setting())
+                .forEach(dial -> problem(dial.leaf(), Dial::canShow, "a config false number or boolean", others(dial))
                         .ifPresent(problem -> violations.add(violation("dial", dial.leaf(), problem))));
         after.scrapes().stream()
                 .filter(scrape -> !before.scrapes().contains(scrape))
                 .forEach(scrape -> problem(
                                 scrape.leaf(),
                                 leaf -> !leaf.isSecret() && !leaf.isInSecretList(),
-                                "a leaf that is not secret",
-                                null)
+                                "a leaf that is not secret", List.of())
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
         return Verdict.ofSettings(violations);
     }
 
     private Optional<String> problem(
-            LabelledLeaf bound, Predicate<SchemaNode> fits, String wanted, @Nullable RulePattern setting) {
+            LabelledLeaf bound, Predicate<SchemaNode> fits, String wanted, List<RulePattern> others) {
         List<LoadedModel> versions = models.all().stream()
                 .map(ServedModel::model)
                 .filter(model -> !model.id().equals(SystemModel.ID)
@@ -96,7 +99,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         if (versions.isEmpty()) {
             return Optional.of("no version of model " + bound.model() + " has " + wanted + " at " + bound.leaves());
         }
-        return Stream.concat(bound.labels().values().stream(), Stream.ofNullable(setting))
+        return Stream.concat(bound.labels().values().stream(), others.stream())
                 .filter(other -> versions.stream()
                         .noneMatch(model -> other.in(model)
                                 .filter(leaf -> !leaf.isSecret()

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import java.util.Objects;
 import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param source null if no Prometheus is configured
  */
 record Bindings(@Setting("prometheus") @Nullable Source source, List<Dial> dials, List<Scrape> scrapes) {
-    Bindings {
+    /** For sites, if the server has no Prometheus of its own. */
+private static final Source DEFAULTS = new Source("", "", Duration.ofSeconds(10), Duration.ofSeconds(5));
+
+Bindings {
         dials = dials.stream().sorted(Comparator.comparing(Dial::name)).toList();
     }
 
@@ -26,7 +30,11 @@ record Bindings(@Setting("prometheus") @Nullable Source source, List<Dial> dials
         }
     }
 
-    /** Null if no Prometheus is configured. */
+    Duration interval() { return Objects.requireNonNullElse(source, DEFAULTS).interval(); }
+
+Duration timeout() { return Objects.requireNonNullElse(source, DEFAULTS).timeout(); }
+
+/** Null if no Prometheus is configured. */
     Prometheus.@Nullable Server server() {
         return source == null ? null : new Prometheus.Server(source.url(), source.credentials(), source.timeout());
     }

@@ -1,5 +1,12 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.model.Path;
+import java.util.stream.Stream;
+import dev.trimtab.engine.json.Visibility;
+import java.util.function.UnaryOperator;
+import dev.trimtab.core.read.VisibleTarget;
+import java.util.Collection;
+import dev.trimtab.core.feed.TargetView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.authz.RulePattern;
@@ -20,34 +27,44 @@ import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
  * A {@code config false} leaf that is bound to a query.
  *
  * @param setting that it is drawn against; null for none
+ * @param prometheusFrom the leaf with the URL of each site's Prometheus; null for none
  */
 record Dial(
         @Setting(Setting.SELF) LabelledLeaf leaf,
         String query,
-        @Nullable RulePattern setting) {
+        @Nullable RulePattern setting, @Nullable RulePattern prometheusFrom) {
     private static final String LABELS = "$labels";
 
     String name() {
         return leaf.name();
     }
 
-    /** The query for all instances in all targets. */
-    String queryForAll() {
-        return query.replace(
-                LABELS,
-                leaf.labelNames().stream().map(label -> label + "!=\"\"").collect(Collectors.joining(",")));
-    }
+    /** The Prometheus of an instance; empty for the server's. */
+Optional<SitePrometheus> site(TargetView view, Path instance) {
+return prometheusFrom == null ? Optional.empty() : SitePrometheus.at(prometheusFrom.beside(instance), view);
+}
 
-    /** The query for the instances with these labels. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
-    String queryFor(Map<String, String> labels) {
-        return query.replace(
-                LABELS,
-                labels.entrySet().stream()
-                        .map(label -> label.getKey() + "=" + new TextNode(label.getValue()))
-                        .collect(Collectors.joining(",")));
-    }
+/** The {@link #site} of each instance in a target. */
+Stream<Optional<SitePrometheus>> sites(TargetView view) {
+return leaf.in(view.model()).filter(Dial::canShow).stream().flatMap(_ -> leaf.instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT).stream()).map(one -> site(view, one.path()));
+}
 
-    /** Those labels of a series that tell instances apart. */
+/** The query for all instances at a site, or for null in all targets. */
+String queryForAll(@Nullable SitePrometheus site) {
+return query(leaf.labelNames(), _ -> "!=\"\"", site);
+}
+
+/** The query for the instances with these labels. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
+String queryFor(Map<String, String> labels, @Nullable SitePrometheus site) {
+return query(labels.keySet(), name -> "=" + new TextNode(labels.get(name)), site);
+}
+
+/** A site's series may lack the target's label. */
+private String query(Collection<String> labels, UnaryOperator<String> matcher, @Nullable SitePrometheus site) {
+return query.replace(LABELS, labels.stream().map(name -> name + (site != null && name.equals(leaf.targetLabel()) ? "=~\"" + site.target() + "|\"" : matcher.apply(name))).collect(Collectors.joining(",")));
+}
+
+/** Those labels of a series that tell instances apart. */
     Map<String, String> identify(JsonNode series) {
         Map<String, String> labels = new HashMap<>();
         leaf.labelNames()

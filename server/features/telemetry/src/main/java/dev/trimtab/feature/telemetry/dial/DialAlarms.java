@@ -1,5 +1,8 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import java.util.SortedMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -49,7 +52,8 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         Bindings bindings = section.in(targets);
         Bindings.Source source = bindings.source();
         Duration poll = source == null ? Duration.ZERO : source.interval();
-        List<Dial> unavailable = new ArrayList<>();
+        reader.sites().all().forEach((site, readings) -> checkSite(site, readings, bindings.interval(), findings));
+List<Dial> unavailable = new ArrayList<>();
         for (Dial dial : bindings.dials()) {
             Reading reading = reader.of(dial);
             AlarmId id = NO_DATA.at(Resource.of(
@@ -77,12 +81,29 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         }
         if (!unavailable.isEmpty()) {
             String text =
-                    "No dial has data: " + reader.of(unavailable.getFirst()).problem();
+                    (reader.sites().all().isEmpty() ? "No dial has data: " : "Only sites with their own Prometheus have data: ") + reader.of(unavailable.getFirst()).problem();
             raise(new Finding(PROMETHEUS, Severity.MINOR, text).after(poll), "", unavailable, findings);
         }
     }
 
-    /** @param dial its name; empty for all */
+    /** One alarm for each site's Prometheus, at its target. */
+private static void checkSite(SitePrometheus site, Map<Dial, Reading> readings, Duration poll, Findings findings) {
+AlarmId id = NO_DATA.at(Resource.of(site.target()), site.toString());
+SortedMap<String, Reading> lacking = new TreeMap<>();
+readings.forEach((dial, reading) -> {
+if (reading.status() != Dials.Status.OK || reading.samples().isEmpty()) { lacking.put(dial.name(), reading); }
+});
+if (lacking.values().stream().anyMatch(Reading::isUnread)) {
+findings.keep(id::equals);
+} else if (!lacking.isEmpty()) {
+String subject = "The Prometheus at " + site + " gives no data for " + String.join(", ", lacking.keySet());
+findings.raise(lacking.values().stream().map(Reading::problem).filter(problem -> !problem.isEmpty()).findFirst()
+.map(problem -> new Finding(id, Severity.MINOR, subject + ": " + problem).after(poll))
+.orElseGet(() -> new Finding(id, Severity.WARNING, subject).after(poll.multipliedBy(EMPTY_POLLS))));
+}
+}
+
+/** @param dial its name; empty for all */
     private void raise(Finding cause, String dial, List<Dial> dials, Findings findings) {
         Set<AlarmId> effects = new HashSet<>();
         for (TargetId target : having(dials)) {
@@ -97,17 +118,11 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         findings.raise(cause.causing(effects));
     }
 
-    /** The targets with an instance of one of these dials. */
+    /** The targets with an instance of one of these dials that the server's Prometheus measures. */
     private List<TargetId> having(List<Dial> dials) {
         return targets.all().stream()
                 .filter(view -> dials.stream()
-                        .anyMatch(dial -> dial.leaf()
-                                        .in(view.model())
-                                        .filter(Dial::canShow)
-                                        .isPresent()
-                                && !dial.leaf()
-                                        .instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT)
-                                        .isEmpty()))
+                        .flatMap(dial -> dial.sites(view)).anyMatch(Optional::isEmpty))
                 .map(view -> view.snapshot().target())
                 .toList();
     }

@@ -1,5 +1,10 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.HashSet;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -38,7 +43,8 @@ final class DialReader implements Controller {
 
     private final SystemSection<Bindings> section;
     private final Targets targets;
-    private final Prometheus prometheus;
+    private final DialQueries queries;
+private final SitePolls sites;
     private final InstantSource clock;
     private final Map<TargetId, DialValues> shown = new HashMap<>();
     private volatile Map<Dial, Reading> readings = Map.of();
@@ -46,10 +52,11 @@ final class DialReader implements Controller {
     private Map<String, String> states = Map.of();
     private Instant due = Instant.MIN;
 
-    DialReader(SystemSection<Bindings> section, Targets targets, Prometheus prometheus, InstantSource clock) {
+    DialReader(SystemSection<Bindings> section, Targets targets, DialQueries queries, InstantSource clock) {
         this.section = section;
         this.targets = targets;
-        this.prometheus = prometheus;
+        this.queries = queries;
+this.sites = new SitePolls(queries, clock);
         this.clock = clock;
     }
 
@@ -68,7 +75,22 @@ final class DialReader implements Controller {
         return Thread.ofPlatform().daemon();
     }
 
-    Reading of(Dial dial) {
+    SitePolls sites() { return sites; }
+
+/** The reading of a site's Prometheus, or without one of the server's. */
+Reading of(Dial dial, Optional<SitePrometheus> site) {
+return site.map(one -> sites.of(dial, one)).orElseGet(() -> of(dial));
+}
+
+/** The reading of the server's Prometheus. If that has no problem, the oldest problem of a site. */
+Reading summary(Dial dial) {
+Reading central = of(dial);
+return dial.prometheusFrom() == null || !central.problem().isEmpty() ? central : sites.all().entrySet().stream()
+.flatMap(site -> Stream.ofNullable(site.getValue().get(dial)).filter(reading -> !reading.problem().isEmpty()).map(reading -> reading.naming(site.getKey())))
+.min(Comparator.comparing(Reading::since)).orElse(central);
+}
+
+Reading of(Dial dial) {
         return readings.getOrDefault(dial, Reading.none(clock.instant()));
     }
 
@@ -100,19 +122,34 @@ final class DialReader implements Controller {
 
     private void poll(Bindings bindings) {
         Instant now = clock.instant();
-        Bindings.Source source = bindings.source();
+        Set<Dial> central = startSites(bindings);
         Map<Dial, Reading> next = new ConcurrentHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bindings.dials()
                     .forEach(dial -> threads.execute(
-                            () -> next.put(dial, of(dial).next(dial, bindings.server(), prometheus, now))));
+                            () -> next.put(dial, central.contains(dial) ? queries.read(of(dial), dial, bindings, null, now) : of(dial).skipped(now))));
         }
         readings = next;
         polled = bindings;
-        due = source == null ? Instant.MAX : now.plus(source.interval()).minus(TICK.dividedBy(2));
+        due = now.plus(bindings.interval()).minus(TICK.dividedBy(2));
     }
 
-    private void show(boolean hasNews) {
+    /** Returns the dials that need the server's Prometheus. */
+private Set<Dial> startSites(Bindings bindings) {
+Set<Dial> central = new HashSet<>();
+Map<SitePrometheus, List<Dial>> bySite = new HashMap<>();
+for (Dial dial : bindings.dials()) {
+if (dial.prometheusFrom() == null) {
+central.add(dial);
+} else {
+targets.ofModel(dial.leaf().model()).stream().flatMap(dial::sites).distinct().forEach(site -> site.ifPresentOrElse(one -> bySite.computeIfAbsent(one, _ -> new ArrayList<>()).add(dial), () -> central.add(dial)));
+}
+}
+sites.start(bySite, bindings);
+return central;
+}
+
+private void show(boolean hasNews) {
         for (TargetId target : List.copyOf(shown.keySet())) {
             LoadedModel model = requireNonNull(shown.get(target)).model();
             if (targets.find(target).filter(view -> view.model().equals(model)).isEmpty()) {
@@ -125,8 +162,8 @@ final class DialReader implements Controller {
             DialValues before = shown.get(target);
             boolean isChanged =
                     before == null || before.transaction() != view.snapshot().transaction();
-            if (hasNews || isChanged) {
-                DialValues now = DialValues.of(view, readings);
+            if (sites.takeUpdate(target) || hasNews || isChanged) {
+                DialValues now = DialValues.of(view, readings, sites);
                 boolean hadValues = before != null && !before.values().isEmpty();
                 if ((hadValues || !now.values().isEmpty())
                         && (isChanged || !requireNonNull(before).values().equals(now.values()))) {
@@ -139,7 +176,7 @@ final class DialReader implements Controller {
 
     private void showStates() {
         Map<String, String> now = new HashMap<>();
-        readings.forEach((dial, reading) -> now.put(dial.name(), state(dial, reading)));
+        readings.keySet().forEach(dial -> now.put(dial.name(), state(dial, summary(dial))));
         List<Edit> edits = new ArrayList<>();
         states.forEach((name, state) -> {
             if (!state.equals(now.get(name))) {

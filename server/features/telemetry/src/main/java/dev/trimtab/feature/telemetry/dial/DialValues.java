@@ -29,24 +29,25 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  * @param overflowing the dials with a sample that the leaf's type cannot hold
  */
 record DialValues(LoadedModel model, long transaction, Map<Dial, Map<Path, Object>> values, Set<Dial> overflowing) {
-    static DialValues of(TargetView view, Map<Dial, Reading> readings) {
+    static DialValues of(TargetView view, Map<Dial, Reading> readings, SitePolls sites) {
         var target = new VisibleTarget(view, Visibility.ALL);
         var all = new DialValues(view.model(), view.snapshot().transaction(), new HashMap<>(), new HashSet<>());
         readings.forEach((dial, reading) -> {
-            if (reading.status() == Dials.Status.OK && !reading.samples().isEmpty()) {
+            if (dial.prometheusFrom() != null || !reading.samples().isEmpty()) {
                 dial.leaf()
                         .in(view.model())
                         .filter(Dial::canShow)
-                        .ifPresent(leaf -> all.add(dial, leaf, reading, target));
+                        .ifPresent(leaf -> all.add(dial, leaf, reading, sites, target));
             }
         });
         return all;
     }
 
-    private void add(Dial dial, SchemaNode leaf, Reading reading, VisibleTarget target) {
+    private void add(Dial dial, SchemaNode leaf, Reading central, SitePolls sites, VisibleTarget target) {
         for (LabelledLeaf.Labelled instance : dial.leaf().instances(target, Path.ROOT)) {
-            Double sample = reading.samples().get(instance.labels());
-            if (sample != null) {
+            Reading reading = dial.site(target.view(), instance.path()).map(site -> sites.of(dial, site)).orElse(central);
+Double sample = reading.samples().get(instance.labels());
+            if (sample != null && reading.status() == Dials.Status.OK) {
                 Dial.value(leaf, sample)
                         .ifPresentOrElse(
                                 value -> values.computeIfAbsent(dial, _ -> new HashMap<>())

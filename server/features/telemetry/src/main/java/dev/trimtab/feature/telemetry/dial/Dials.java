@@ -43,7 +43,7 @@ public final class Dials implements AutoCloseable {
 
     private final SystemSection<Bindings> section;
     private final Targets targets;
-    private final Prometheus prometheus;
+    private final DialQueries queries;
     private final DialReader reader;
     private final InstantSource clock;
     private final Semaphore histories = new Semaphore(HISTORIES_MAX);
@@ -75,11 +75,11 @@ public final class Dials implements AutoCloseable {
 
     public record Point(Instant time, double value) {}
 
-    public Dials(Targets targets, CredentialSource logins, InstantSource clock) {
+    public Dials(Targets targets, Prometheus prometheus, SiteAccess access, InstantSource clock) {
         this.section = Bindings.section(targets);
         this.targets = targets;
-        this.prometheus = new Prometheus(logins);
-        this.reader = new DialReader(section, targets, prometheus, clock);
+        this.queries = new DialQueries(prometheus, access);
+        this.reader = new DialReader(section, targets, queries, clock);
         this.clock = clock;
     }
 
@@ -101,7 +101,7 @@ public final class Dials implements AutoCloseable {
     /** By the names of the dials. */
     public Map<String, Status> statuses() {
         return section.in(targets).dials().stream()
-                .collect(Collectors.toMap(Dial::name, dial -> reader.of(dial).status()));
+                .collect(Collectors.toMap(Dial::name, dial -> reader.summary(dial).status()));
     }
 
     private Stream<Dial> of(VisibleTarget target) {
@@ -139,15 +139,16 @@ public final class Dials implements AutoCloseable {
 
     private Measurement measurement(Dial dial, VisibleTarget target, LabelledLeaf.Labelled instance) {
         SchemaNode leaf = dial.leaf().in(target.model()).orElseThrow();
-        Reading reading = reader.of(dial);
+        Optional<SitePrometheus> site = dial.site(target.view(), instance.path());
+Reading reading = reader.of(dial, site);
+boolean showsProblem = site.isPresent() && reading.status() == Status.UNAVAILABLE && target.visibility().visible(Objects.requireNonNull(dial.prometheusFrom()).beside(instance.path()).path());
         return new Measurement(
                 dial.name(),
                 instance.path(),
                 leaf,
                 reading.status(instance.labels()),
                 reading.ambiguous().contains(instance.labels())
-                        ? "Prometheus has several series for this instance"
-                        : "",
+                        ? "Prometheus has several series for this instance" : showsProblem ? reading.problem() : "",
                 Optional.ofNullable(reading.samples().get(instance.labels()))
                         .flatMap(sample -> Dial.value(leaf, sample))
                         .map(leaf.type()::canonical)
@@ -168,10 +169,9 @@ public final class Dials implements AutoCloseable {
      */
     public List<Point> history(VisibleTarget target, Path leaf, Duration span) {
         for (Dial dial : of(target).toList()) {
-            Set<Map<String, String>> labels = instances(dial, target, leaf)
+            Map<Optional<SitePrometheus>, Set<Map<String, String>>> labels = instances(dial, target, leaf)
                     .filter(one -> new RulePattern(leaf).matches(one.path()))
-                    .map(LabelledLeaf.Labelled::labels)
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.groupingBy(one -> dial.site(target.view(), one.path()), Collectors.mapping(LabelledLeaf.Labelled::labels, Collectors.toSet())));
             if (!labels.isEmpty()) {
                 return history(dial, labels, span);
             }
@@ -179,24 +179,25 @@ public final class Dials implements AutoCloseable {
         throw new Failure.NotFound("there is no dial at " + leaf).asException();
     }
 
-    private List<Point> history(Dial dial, Set<Map<String, String>> instances, Duration span) {
+    /** A lost site is not asked: it would use up the queries that others need. */
+private List<Point> history(Dial dial, Map<Optional<SitePrometheus>, Set<Map<String, String>>> bySite, Duration span) {
+if (bySite.keySet().stream().anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
+throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
+}
         if (!histories.tryAcquire()) {
             throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
         }
         try {
             Instant now = clock.instant();
             Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
-            Map<String, String> common = new TreeMap<>(instances.iterator().next());
-            instances.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));
-            Map<Instant, Double> sums = new TreeMap<>();
-            prometheus
-                    .range(section.in(targets).server(), dial.queryFor(common), now.minus(span), now, step)
-                    .valueStream()
-                    .filter(series -> instances.contains(dial.identify(series)))
-                    .flatMap(series -> series.path("values").valueStream())
+            var range = new DialQueries.Range(now.minus(span), now, step);
+Map<Instant, Double> sums = new TreeMap<>();
+for (var site : bySite.entrySet()) {
+queries.history(dial, section.in(targets), site.getKey().orElse(null), site.getValue(), range)
                     .forEach(pair -> Reading.number(pair)
                             .ifPresent(value -> sums.merge(
                                     Instant.ofEpochSecond(pair.path(0).asLong()), value, Double::sum)));
+}
             return sums.entrySet().stream()
                     .map(sum -> new Point(sum.getKey(), sum.getValue()))
                     .toList();
@@ -236,7 +237,7 @@ public final class Dials implements AutoCloseable {
     public record Sample(String query, int series, Map<String, Double> values, String problem) {}
 
     /**
-     * Asks Prometheus once for a dial of a configuration that need not be committed.
+     * Asks Prometheus once for a dial of a configuration that need not be committed. Of the sites with their own, it asks the first.
      *
      * @param mayChangeSource whether that configuration may name another Prometheus than the committed one
      */
@@ -247,17 +248,18 @@ public final class Dials implements AutoCloseable {
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no such dial").asException());
-        if (!mayChangeSource
-                && !Objects.equals(tried.server(), section.in(targets).server())) {
+        SitePrometheus site = dial.prometheusFrom() == null ? null : targets.ofModel(dial.leaf().model()).stream().flatMap(dial::sites).flatMap(Optional::stream).findFirst().orElse(null);
+boolean isAccepted = site == null ? Objects.equals(tried.server(), section.in(targets).server()) : reader.sites().all().containsKey(site);
+if (!mayChangeSource && !isAccepted) {
             return new Sample(
-                    dial.queryForAll(), 0, Map.of(), "this Prometheus is not asked before others have accepted it");
+                    dial.queryForAll(site), 0, Map.of(), "this Prometheus is not asked before others have accepted it");
         }
         if (!histories.tryAcquire()) {
             throw new Failure.Throttled("too many queries are under way", Duration.ofSeconds(1)).asException();
         }
         try {
             Instant now = clock.instant();
-            Reading reading = Reading.none(now).next(dial, tried.server(), prometheus, now);
+            Reading reading = queries.read(Reading.none(now), dial, tried, site, now);
             Map<String, Double> first = new TreeMap<>();
             reading.samples().entrySet().stream()
                     .limit(PREVIEWED_MAX)
@@ -266,7 +268,7 @@ public final class Dials implements AutoCloseable {
                                     .map(label -> label + "=" + one.getKey().get(label))
                                     .collect(Collectors.joining(", ")),
                             one.getValue()));
-            return new Sample(dial.queryForAll(), reading.samples().size(), first, reading.problem());
+            return new Sample(dial.queryForAll(site), reading.samples().size(), first, reading.problem());
         } finally {
             histories.release();
         }
@@ -281,6 +283,6 @@ public final class Dials implements AutoCloseable {
 
     @Override
     public void close() {
-        prometheus.close();
+        queries.prometheus().close();
     }
 }

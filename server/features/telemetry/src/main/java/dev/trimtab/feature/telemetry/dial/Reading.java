@@ -40,18 +40,22 @@ record Reading(
         return new Reading(Dials.Status.UNAVAILABLE, now, UNREAD, Map.of(), Set.of(), now);
     }
 
-    /** The one that follows this. */
-    Reading next(Dial dial, Prometheus.@Nullable Server source, Prometheus prometheus, Instant now) {
-        try {
-            return read(dial, prometheus.query(source, dial.queryForAll()), now);
-        } catch (Prometheus.QueryException e) {
-            Dials.Status next = e.isOfQuery() ? Dials.Status.FAILED : Dials.Status.UNAVAILABLE;
-            return new Reading(
-                    next, next == status ? since : now, String.valueOf(e.getMessage()), samples, ambiguous, time);
-        }
-    }
+    /** The one that follows this, if there is no result. */
+Reading failed(Dials.Status next, String why, Instant now) {
+return new Reading(next, next == status ? since : now, why, samples, ambiguous, time);
+}
 
-    /** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
+/** The one that follows this, if no instance needs the query. */
+Reading skipped(Instant now) {
+return new Reading(Dials.Status.OK, status == Dials.Status.OK ? since : now, "", Map.of(), Set.of(), now);
+}
+
+/** The same, with the site in its problem. */
+Reading naming(SitePrometheus site) {
+return new Reading(status, since, site.target() + ", " + site + ": " + problem, samples, ambiguous, time);
+}
+
+/** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
     Dials.Status status(Map<String, String> labels) {
         return status == Dials.Status.OK && ambiguous.contains(labels) ? Dials.Status.FAILED : status;
     }

@@ -21,7 +21,7 @@ class ReadingTest {
     @Test
     void duplicateSeriesFailOnlyTheirInstance() throws Exception {
         Dial dial = new Dial(
-                LabelledLeaf.of("load", "m", RulePattern.parse("/load"), "enterprise", List.of()), "load", null);
+                LabelledLeaf.of("load", "m", RulePattern.parse("/load"), "enterprise", List.of()), "load", null, null);
         JsonNode series = json("""
                 [{'metric': {'enterprise': 'north'}, 'value': [1, '5']},
                  {'metric': {'enterprise': 'south'}, 'value': [1, '5']},
