@@ -1,5 +1,8 @@
 package dev.trimtab.connections;
 
+import java.net.URI;
+import java.util.function.UnaryOperator;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -26,6 +29,7 @@ public final class HttpClients implements AutoCloseable {
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Proxies proxies;
+private final UnaryOperator<URI> route;
     private @Nullable HttpClient shared;
     private boolean isClosed;
 
@@ -35,7 +39,13 @@ public final class HttpClients implements AutoCloseable {
 
     public HttpClients(Proxies proxies) {
         this.proxies = proxies;
-    }
+this.route = UnaryOperator.identity();
+}
+
+public HttpClients(OutboundProxy outbound) {
+this.proxies = outbound.proxies();
+this.route = outbound::route;
+}
 
     /** A client with {@code tls}, or without it with the JDK's defaults. */
     public static HttpClient create(Duration connectTimeout, Optional<SSLContext> tls) {
@@ -71,9 +81,10 @@ public final class HttpClients implements AutoCloseable {
             throws IOException, TimeoutException, InterruptedException {
         Optional<SSLContext> own = tls.ownContext();
         HttpClient client = own.isEmpty() ? shared() : create(CONNECT_TIMEOUT, own, proxies);
-        // Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
+        HttpRequest routed = HttpRequest.newBuilder(request, (_, _) -> true).uri(route.apply(request.uri())).build();
+// Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
         var answer = new FutureTask<>(
-                () -> proxies.send(client, request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
+                () -> proxies.send(client, routed, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
         Thread.startVirtualThread(answer);
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package dev.trimtab.connections.proxy;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Proxy;
@@ -26,6 +27,7 @@ public final class Proxies implements AutoCloseable {
     });
 
     private final Source source;
+private final @Nullable OutboundProxy outbound;
     private final Map<String, ProxyBridge> bridges = new ConcurrentHashMap<>();
     private boolean isClosed;
 
@@ -40,9 +42,15 @@ public final class Proxies implements AutoCloseable {
         }
     }
 
-    public Proxies(Source source) {
-        this.source = source;
-    }
+    public Proxies(Source source) { this(source, null); }
+
+public Proxies(Source source, @Nullable OutboundProxy outbound) {
+this.source = source;
+this.outbound = outbound;
+}
+
+/** The company's proxy. It is none of the named ones, and no other method uses it. */
+public OutboundProxy outbound() { return outbound == null ? OutboundProxy.NONE : outbound; }
 
     public synchronized ProxyBridge bridge(String name) throws ProxyException {
         ProxyBridge bridge = bridges.get(name);

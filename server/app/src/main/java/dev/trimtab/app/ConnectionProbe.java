@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.southbound.netconf.DeviceRoutes;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Tells an administrator whether a system answers, and accepts a login: {@code POST /api/v1/targets/{target}/connection-test}. It only reads,
  * and only where the real connection may. See ADR 106.
  */
-record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials, CallHome callHome) {
+record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials, CallHome callHome, OutboundProxy outbound) {
 
     private static final int URL_MAX = 2048;
 
@@ -51,7 +52,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
         TargetView system = tried.needsOthers() ? kernel.targets().require(TargetId.SYSTEM) : tried.system();
         ConnectionOutcome outcome;
         CredentialSource source = name -> credentials.named(name, system);
-        try (var proxies = new Proxies(ProxySettings.in(system, source))) {
+        try (var proxies = new Proxies(ProxySettings.in(system, source), outbound)) {
             outcome = test(call.query(), target, system, tried.system(), source, proxies);
         } catch (BackendRefusedException e) {
             outcome = ConnectionOutcome.notTried(e.reason());
@@ -94,7 +95,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
             case "git" -> {
                 refuse(query, protocol, "backend", "proxy");
                 yield (target.equals(TargetId.SYSTEM)
-                                ? new ConnectionCalls(AdapterHost.access(repository(system, url, login), source))
+                                ? new ConnectionCalls(AdapterHost.access(repository(system, url, login), source, proxies))
                                 : calls)
                         .git(url, login);
             }

@@ -37,7 +37,7 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, De
 
     @Override
     public void routes(RestApi api) {
-        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()), deviceRoutes.callHome());
+        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()), deviceRoutes.callHome(), deviceRoutes.proxies().outbound());
         api.routes().answer(CredentialsApi.TEST_CONNECTION, probe::post);
         var devices = new NetconfResource(kernel, changeSets, probe.credentials(), deviceRoutes);
 api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);

@@ -51,7 +51,7 @@ public final class FeatureList {
                         p.ownership(),
                         p.changeRequests(),
                         p.past(),
-                        p.base().logins(),
+                        p.base().logins(), p.base().proxies(),
                         p.base().supervisor(),
                         p.base().identities().people(),
                         p.features()::unfinishedWork,
@@ -81,7 +81,7 @@ public final class FeatureList {
                         p.backendService()),
                 p -> new AlarmsFeature(
                         p.kernel(),
-                        p.base().logins(),
+                        p.base().logins(), p.base().proxies().outbound(),
                         p.changeSets(),
                         p.changeRequests(),
                         p.workflows(),

@@ -1,5 +1,6 @@
 package dev.trimtab.app;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.app.start.ServerConfig;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletionException;
 /** What is slow to load and needs no store, so that it loads while the store opens. It serves one {@link Standby}. */
 final class Loading implements AutoCloseable {
     private final Targets targets;
+private final OutboundProxy outboundProxy;
     private final ModelLoader program = new ModelLoader();
     private final CompletableFuture<Models> models = CompletableFuture.supplyAsync(program::load);
     private final CompletableFuture<Authorizer> policy;
@@ -24,15 +26,17 @@ final class Loading implements AutoCloseable {
     Loading(ServerConfig config, Clock clock) {
         var all = new Targets(new ChangeFeed(config.limits().changesHeld()));
         this.targets = all;
+var proxy = new OutboundProxy(config.outboundProxy().orElse(null));
+this.outboundProxy = proxy;
         this.policy = CompletableFuture.supplyAsync(() -> config.opa()
                 .map(opa -> PolicyAuthorizer.at(opa, all))
                 .orElseGet(() -> PolicyAuthorizer.inProcess(all)));
-        this.provider = CompletableFuture.supplyAsync(() -> connect(config, clock));
+        this.provider = CompletableFuture.supplyAsync(() -> connect(config, proxy, clock));
     }
 
-    private static Optional<OpenIdConnect.Connected> connect(ServerConfig config, Clock clock) {
+    private static Optional<OpenIdConnect.Connected> connect(ServerConfig config, OutboundProxy proxy, Clock clock) {
         try {
-            return config.oidc().map(settings -> OpenIdConnect.connect(settings, clock));
+            return config.oidc().map(settings -> OpenIdConnect.connect(settings, proxy, clock));
         } catch (IllegalStateException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
@@ -42,7 +46,9 @@ final class Loading implements AutoCloseable {
         return targets;
     }
 
-    ModelLoader program() {
+    OutboundProxy outboundProxy() { return outboundProxy; }
+
+ModelLoader program() {
         return program;
     }
 
@@ -69,5 +75,6 @@ final class Loading implements AutoCloseable {
     @Override
     public void close() {
         program.close();
+outboundProxy.close();
     }
 }

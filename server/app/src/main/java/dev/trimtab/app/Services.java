@@ -91,7 +91,7 @@ private final CallHome callHome = parts.keep(new CallHome());
         this.standby = standby;
         this.targets = standby.loading().targets();
         this.report = new ModelReport(standby.loading().models(), targets, clock);
-        this.proxies = parts.keep(new Proxies(ProxySettings.committed(targets, credentials())));
+        this.proxies = parts.keep(new Proxies(ProxySettings.committed(targets, credentials()), standby.loading().outboundProxy()));
         try {
             standby.lead(node.name());
             RaftConfigStore store = standby.store();

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.git;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.Credentials;
@@ -43,8 +44,9 @@ final class Connection implements AutoCloseable {
         }
         var connection = new Connection(Transport.open(clone, settings.address()));
         try {
-            if (credentials != null && connection.transport instanceof TransportHttp https) {
-                logIn(https, credentials);
+            if (connection.transport instanceof TransportHttp http) {
+http.setHttpConnectionFactory(connections(access.proxies().outbound(), credentials == null ? null : credentials.tls()));
+if (credentials != null) { logIn(http, credentials); }
             } else if (credentials != null && connection.transport instanceof SshTransport transport) {
                 connection.ssh = new SshLogin(credentials);
                 transport.setSshSessionFactory(connection.ssh.sessions());
@@ -74,12 +76,12 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static void logIn(TransportHttp https, Credentials credentials) {
-        Tls tls = credentials.tls();
-        https.setHttpConnectionFactory(new JDKHttpConnectionFactory() {
+    private static JDKHttpConnectionFactory connections(OutboundProxy outbound, @Nullable Tls tls) {
+return new JDKHttpConnectionFactory() {
             @Override
             public HttpConnection create(URL url, @Nullable Proxy proxy) throws IOException {
-                HttpConnection connection = super.create(url, proxy);
+                HttpConnection connection = super.create(url, outbound.select(url).orElse(proxy));
+if (tls == null) { return connection; }
                 try {
                     connection.configure(tls.keyManagers(), tls.trustManagers(), null);
                 } catch (GeneralSecurityException e) {
@@ -87,8 +89,11 @@ final class Connection implements AutoCloseable {
                 }
                 return connection;
             }
-        });
-        String secret = credentials.text(credentials.has("token") ? "token" : "password");
+        };
+}
+
+private static void logIn(TransportHttp https, Credentials credentials) {
+String secret = credentials.text(credentials.has("token") ? "token" : "password");
         if (!secret.isEmpty()) {
             https.setPreemptiveBasicAuthentication(
                     credentials.has("username") ? credentials.text("username") : "git", secret);

@@ -200,7 +200,8 @@ final class Helm {
     }
 
     private void pull(ChartRef chart, String chartVersion, Path file) throws BackendException {
-        try (HelmProcess helm = process(shared.settings().helmProxy())) {
+        Map<String, String> ownProxy = shared.settings().helmProxy();
+try (HelmProcess helm = process(ownProxy.isEmpty() ? shared.access().proxies().outbound().environment() : ownProxy)) {
             var login = ChartLogin.of(chart, shared.access());
             String caFile = login.authorities().isEmpty()
                     ? ""

@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.log.RecordStore;
@@ -28,9 +29,9 @@ public record OpenIdConnect(SignIns signIns, List<CredentialVerifier> verifiers)
      *
      * @throws IllegalStateException in one sentence, if a setting is wrong
      */
-    public static Connected connect(OidcSettings settings, InstantSource clock) {
+    public static Connected connect(OidcSettings settings, OutboundProxy proxy, InstantSource clock) {
         try {
-            var http = new ProviderHttp(settings.tls());
+            var http = new ProviderHttp(settings.tls(), proxy);
             var provider = new Provider(settings.issuer(), http, clock);
             provider.introduce();
             var tokens = new ProviderTokens(settings, provider, clock);

@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import java.io.IOException;
@@ -13,8 +14,10 @@ final class ProviderHttp {
     private static final int ANSWER_MILLIS = 5_000;
 
     private final Optional<SSLSocketFactory> tls;
+private final OutboundProxy proxy;
 
-    ProviderHttp(Optional<SSLContext> tls) {
+    ProviderHttp(Optional<SSLContext> tls, OutboundProxy proxy) {
+this.proxy = proxy;
         this.tls = tls.map(SSLContext::getSocketFactory);
     }
 
@@ -23,6 +26,7 @@ final class ProviderHttp {
         request.setReadTimeout(ANSWER_MILLIS);
         request.setFollowRedirects(false);
         tls.ifPresent(request::setSSLSocketFactory);
-        return request.send();
+        proxy.select(request.getURL()).ifPresent(request::setProxy);
+return request.send();
     }
 }

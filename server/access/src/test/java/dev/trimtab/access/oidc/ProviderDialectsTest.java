@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,7 +58,7 @@ class ProviderDialectsTest {
                 Optional.empty(),
                 List.of("openid", "profile", "offline_access"),
                 personClaim.map(PersonClaim::parse));
-        return OpenIdConnect.connect(settings, () -> now).on(store);
+        return OpenIdConnect.connect(settings, OutboundProxy.NONE, () -> now).on(store);
     }
 
     private String signed(JWTClaimsSet.Builder claims) {

@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -57,7 +58,7 @@ class ProviderTokensTest {
                 Optional.empty(),
                 List.of("openid", "groups", "offline_access"),
                 Optional.of(PersonClaim.parse("idtyp=user")));
-        return OpenIdConnect.connect(settings, now::get).on(store);
+        return OpenIdConnect.connect(settings, OutboundProxy.NONE, now::get).on(store);
     }
 
     @AfterEach

@@ -1,5 +1,6 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import static dev.trimtab.connections.Tls.trusting;
 
 import dev.trimtab.access.audit.AuditSettings;
@@ -68,6 +69,7 @@ import org.jspecify.annotations.Nullable;
  *     loopback addresses only
  * @param clients the certificates of gNMI clients that say who they are; {@code client-authorities}, without it they say nothing
  * @param oidc the identity provider; {@code oidc-issuer}, without it only the server's own users sign in
+ * @param outboundProxy the company's proxy; {@code outbound-proxy}, without it the JVM's options apply
  * @param audit how much of the audit record is kept
  * @param opa the Open Policy Agent server that decides who may do what; {@code opa-url}, {@code opa-timeout-ms}, {@code opa-cache-seconds};
  *     without the first the server decides by itself
@@ -89,7 +91,7 @@ public record ServerConfig(
         HttpSettings http,
         Optional<TlsSettings> tls,
         Optional<ClientCertificates> clients,
-        Optional<OidcSettings> oidc,
+        Optional<OidcSettings> oidc, Optional<OutboundProxy.Settings> outboundProxy,
         AuditSettings audit,
         Optional<OpaSettings> opa,
         Optional<ClusterSettings> cluster,
@@ -249,7 +251,7 @@ public record ServerConfig(
                         settings.number("rest-requests-per-second", 0, 1_000_000, 0)),
                 tls,
                 settings.clients(),
-                settings.oidc(),
+                settings.oidc(), ProxyOptions.read(settings),
                 new AuditSettings(
                         settings.number("audit-days", 1, 36_500, 365),
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),

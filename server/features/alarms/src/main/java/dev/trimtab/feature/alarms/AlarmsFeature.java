@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.Access;
@@ -87,7 +88,7 @@ public final class AlarmsFeature implements Feature {
      */
     public AlarmsFeature(
             Kernel kernel,
-            ServerCredentials logins,
+            ServerCredentials logins, OutboundProxy proxy,
             ChangeSets changeSets,
             ChangeRequests changeRequests,
             Workflows workflows,
@@ -105,7 +106,7 @@ public final class AlarmsFeature implements Feature {
         Supplier<NetworkSettings> network = () -> configured().network();
         probes = new ProbeAlarms(targets, network, access, kernel.clock());
         routes = new Routes(
-                kernel, logins, changeRequests, workflows, () -> configured().routes());
+                kernel, logins, proxy, changeRequests, workflows, () -> configured().routes());
         this.logins = logins;
         trial = new RouteTrial(kernel, changeSets, logins, routes);
         backendAlarms = new BackendAlarms(targets, kernel.clock());

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops;
 
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
@@ -48,7 +49,7 @@ public final class GitOpsFeature implements Feature {
             Ownership ownership,
             ChangeRequests changeRequests,
             PastService past,
-            CredentialSource logins,
+            CredentialSource logins, Proxies proxies,
             Supervisor supervisor,
             People people,
             Supplier<UnfinishedWork> unfinishedWork,
@@ -68,7 +69,7 @@ public final class GitOpsFeature implements Feature {
                 sealingKeys,
                 new RolloutProgress(unfinishedWork),
                 unrestored,
-                logins,
+                logins, proxies,
                 clones,
                 kernel.clock());
         gitOps = new GitOps(services, kernel.reads(), kernel.models(), kernel.authorizer(), supervisor);

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import java.util.Objects;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.core.port.alarm.Finding;
@@ -55,7 +56,7 @@ interface Receiver {
             return answer.body();
         } catch (IOException e) {
             throw new DeliveryException(
-                    host + (e instanceof ConnectException ? " takes no connections" : " does not answer: " + e),
+                    host + (e instanceof ConnectException ? " takes no connections" : " does not answer: " + Objects.requireNonNullElse(e.getMessage(), e)),
                     Duration.ZERO);
         } catch (TimeoutException _) {
             throw new DeliveryException(host + " does not answer within " + TIMEOUT.toSeconds() + " s", Duration.ZERO);

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import dev.trimtab.connections.proxy.OutboundProxy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import com.google.common.collect.Maps;
@@ -59,7 +60,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
     private final CredentialSource logins;
     private final Supplier<List<Situation.Approval>> waiting;
     private final Supplier<Settings> settings;
-    private final HttpClients clients = new HttpClients();
+    private final HttpClients clients;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     /** By audience. */
     private final Map<String, Delivery> deliveries = new ConcurrentHashMap<>();
@@ -75,13 +76,14 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     public Routes(
             Kernel kernel,
-            CredentialSource logins,
+            CredentialSource logins, OutboundProxy proxy,
             ChangeRequests requests,
             Workflows workflows,
             Supplier<Settings> settings) {
         this.waiting = () -> Approvals.waiting(requests, workflows);
         this.kernel = kernel;
         this.logins = logins;
+this.clients = new HttpClients(proxy);
         this.settings = settings;
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.connections.CredentialSource;
@@ -35,7 +36,7 @@ public record Services(
         SealingKeys keys,
         RolloutProgress rollouts,
         UnrestoredTargets unrestored,
-        CredentialSource credentials,
+        CredentialSource credentials, Proxies proxies,
         Path clones,
         InstantSource clock) {
     Observer observer() {
@@ -63,7 +64,7 @@ public record Services(
     Remote open(GitSettings git, String pushCredentials, Path clone) {
         var allowed =
                 new AdapterAccess(List.of(), List.of(git.repository()), List.of(git.credentials(), pushCredentials));
-        return new Remote(git, pushCredentials, AdapterHost.access(allowed, credentials), clone);
+        return new Remote(git, pushCredentials, AdapterHost.access(allowed, credentials, proxies), clone);
     }
 
     Path cloneOf(RepositorySettings repository) {
