@@ -1,10 +1,9 @@
 package dev.trimtab.connections;
 
-import java.net.URI;
-import java.util.function.UnaryOperator;
 import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ public final class HttpClients implements AutoCloseable {
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private final Proxies proxies;
-private final UnaryOperator<URI> route;
+    private final UnaryOperator<URI> route;
     private @Nullable HttpClient shared;
     private boolean isClosed;
 
@@ -39,13 +39,13 @@ private final UnaryOperator<URI> route;
 
     public HttpClients(Proxies proxies) {
         this.proxies = proxies;
-this.route = UnaryOperator.identity();
-}
+        this.route = UnaryOperator.identity();
+    }
 
-public HttpClients(OutboundProxy outbound) {
-this.proxies = outbound.proxies();
-this.route = outbound::route;
-}
+    public HttpClients(OutboundProxy outbound) {
+        this.proxies = outbound.proxies();
+        this.route = outbound::route;
+    }
 
     /** A client with {@code tls}, or without it with the JDK's defaults. */
     public static HttpClient create(Duration connectTimeout, Optional<SSLContext> tls) {
@@ -81,8 +81,10 @@ this.route = outbound::route;
             throws IOException, TimeoutException, InterruptedException {
         Optional<SSLContext> own = tls.ownContext();
         HttpClient client = own.isEmpty() ? shared() : create(CONNECT_TIMEOUT, own, proxies);
-        HttpRequest routed = HttpRequest.newBuilder(request, (_, _) -> true).uri(route.apply(request.uri())).build();
-// Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
+        HttpRequest routed = HttpRequest.newBuilder(request, (_, _) -> true)
+                .uri(route.apply(request.uri()))
+                .build();
+        // Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
         var answer = new FutureTask<>(
                 () -> proxies.send(client, routed, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
         Thread.startVirtualThread(answer);

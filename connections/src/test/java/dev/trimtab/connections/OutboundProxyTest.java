@@ -2,17 +2,19 @@ package dev.trimtab.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Optional;
+
 import dev.trimtab.connections.proxy.NoProxy;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.connections.proxy.OutboundProxy;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import java.net.URI;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class OutboundProxyTest {
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             ''                     | https://example.org         | true
             ''                     | http://localhost:9093       | false
             ''                     | http://[::1]                | false
@@ -29,15 +31,16 @@ class OutboundProxyTest {
             2001:db8::/32          | http://[2001:db8::1]        | false
             2001:db8:0::1          | http://[2001:db8::1]        | false
             """)
-void exceptionsAreThoseOfNoProxy(String exceptions, URI address, boolean isProxied) {
-try (var proxy = new OutboundProxy(new OutboundProxy.Settings(URI.create("http://proxy.example:3128"), Optional.empty(), new NoProxy(exceptions)))) {
-assertThat(ProxiedUri.proxy(proxy.route(address)).isPresent()).isEqualTo(isProxied);
-}
-}
+    void exceptionsAreThoseOfNoProxy(String exceptions, URI address, boolean isProxied) {
+        try (var proxy = new OutboundProxy(new OutboundProxy.Settings(
+                URI.create("http://proxy.example:3128"), Optional.empty(), new NoProxy(exceptions)))) {
+            assertThat(ProxiedUri.proxy(proxy.route(address)).isPresent()).isEqualTo(isProxied);
+        }
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"10.0.0.0/33", "10.*", "https://example.org", "a|b"})
-void wrongExceptionIsNamed(String entry) {
-assertThatThrownBy(() -> new NoProxy("example.org," + entry)).hasMessageContaining(entry);
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.0/33", "10.*", "https://example.org", "a|b"})
+    void wrongExceptionIsNamed(String entry) {
+        assertThatThrownBy(() -> new NoProxy("example.org," + entry)).hasMessageContaining(entry);
+    }
 }

@@ -57,7 +57,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(
             names = "--ssh-host",
             paramLabel = "HOST[:PORT]",
-            description = "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
+            description =
+                    "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
     private List<String> hosts = new ArrayList<>();
 
     @Option(

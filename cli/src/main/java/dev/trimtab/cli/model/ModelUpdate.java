@@ -64,7 +64,7 @@ final class ModelUpdate {
         ModelDto present =
                 Call.of(ModelsApi.GET_MODEL, target.model(), target.version()).send(api);
         boolean callsHome = connection.has("call-home");
-JsonNode address = connection.path(callsHome ? "call-home" : "address");
+        JsonNode address = connection.path(callsHome ? "call-home" : "address");
         var question = new DeviceModelRequestDto(
                 (address.isArray() ? address.path(0) : address).asText(),
                 callsHome ? null : connection.path("port").asInt(DeviceAddress.PORT),
@@ -73,7 +73,8 @@ JsonNode address = connection.path(callsHome ? "call-home" : "address");
                 wanted.isEmpty()
                         ? present.modules().stream().map(ModelModuleDto::name).toList()
                         : wanted,
-                wanted.isEmpty(), connection.path("proxy").textValue());
+                wanted.isEmpty(),
+                connection.path("proxy").textValue());
         ObjectNode entry = ModelsAddCommand.fetch(api, question, terminal).put("title", present.title());
         for (String setting : List.of("quirk", "preferred-module", "xpath-extension")) {
             List<JsonNode> values = Stream.concat(entry.path(setting).valueStream(), setting(api, present, setting))

@@ -54,7 +54,8 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(
             names = "--from-device",
             paramLabel = "HOST[:PORT]",
-            description = "fetches the YANG from a NETCONF device instead of files, with its features and deviations. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
+            description =
+                    "fetches the YANG from a NETCONF device instead of files, with its features and deviations. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
     private @Nullable String device;
 
     @Option(names = "--credentials", paramLabel = "NAME", description = "the server's credentials for that device")

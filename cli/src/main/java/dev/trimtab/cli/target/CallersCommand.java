@@ -1,25 +1,35 @@
 package dev.trimtab.cli.target;
 
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.credentials.CallerListDto;
-import java.util.List;
-import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.contract.credentials.CredentialsApi;
+import java.util.List;
+
 /** {@code targets callers}. */
 final class CallersCommand {
-private CallersCommand() {}
+    private CallersCommand() {}
 
-static void addTo(Declaration targets) {
-targets.verb("callers", "Lists the NETCONF devices that have called home and have no target.").prints(_ -> Call.of(CredentialsApi.LIST_CALLERS), CallersCommand::lines);
-}
+    static void addTo(Declaration targets) {
+        targets.verb("callers", "Lists the NETCONF devices that have called home and have no target.")
+                .prints(_ -> Call.of(CredentialsApi.LIST_CALLERS), CallersCommand::lines);
+    }
 
-private static List<String> lines(CallerListDto list) {
-if (list.callers().isEmpty()) {
-return List.of(list.listening() ? "no unknown device has called" : "call home is off; the server's setting call-home-port turns it on");
-}
-var table = new Table("fingerprint", "type", "from", "last call", "connected");
-list.callers().forEach(one -> table.row(one.fingerprint(), one.type(), one.address(), one.lastCall(), one.connected() ? "yes" : "no"));
-return table.and().add("to adopt one, check its fingerprint, and give it to 'credentials set --ssh-host' and 'import --call-home'").toList();
-}
+    private static List<String> lines(CallerListDto list) {
+        if (list.callers().isEmpty()) {
+            return List.of(
+                    list.listening()
+                            ? "no unknown device has called"
+                            : "call home is off; the server's setting call-home-port turns it on");
+        }
+        var table = new Table("fingerprint", "type", "from", "last call", "connected");
+        list.callers()
+                .forEach(one -> table.row(
+                        one.fingerprint(), one.type(), one.address(), one.lastCall(), one.connected() ? "yes" : "no"));
+        return table.and()
+                .add(
+                        "to adopt one, check its fingerprint, and give it to 'credentials set --ssh-host' and 'import --call-home'")
+                .toList();
+    }
 }

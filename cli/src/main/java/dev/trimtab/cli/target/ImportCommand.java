@@ -63,10 +63,17 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out, or 830 with --netconf")
     private int port;
 
-    @Option(names = "--call-home", paramLabel = "SHA256:...", description = "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'")
-private String caller = "";
+    @Option(
+            names = "--call-home",
+            paramLabel = "SHA256:...",
+            description =
+                    "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'")
+    private String caller = "";
 
-@Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
+    @Option(names = "--proxy", paramLabel = "NAME", description = "the proxy that the new target's device is behind")
+    private String proxy = "";
+
+    @Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
     private String model = "";
 
     @Option(names = "--credentials", paramLabel = "FOLDER", description = "the server's credentials for the device")
@@ -120,13 +127,18 @@ private String caller = "";
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!caller.isEmpty() && !address.isEmpty()) { throw new WrongInputException("give one of --address and --call-home"); }
-if (observes && !addsTarget()) {
+        if (!caller.isEmpty() && !address.isEmpty()) {
+            throw new WrongInputException("give one of --address and --call-home");
+        }
+        if (observes && !addsTarget()) {
             throw new WrongInputException(
                     "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
         }
         if (netconf && !addsTarget()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
+        }
+        if (!proxy.isEmpty() && address.isEmpty()) {
+            throw new WrongInputException("--proxy is for a new target, and needs --address");
         }
         selector.requireThisOr(target);
         if (selector.isGiven()
@@ -231,9 +243,11 @@ if (observes && !addsTarget()) {
         }
     }
 
-    private boolean addsTarget() { return !address.isEmpty() || !caller.isEmpty(); }
+    private boolean addsTarget() {
+        return !address.isEmpty() || !caller.isEmpty();
+    }
 
-private @Nullable String chosenPaths() {
+    private @Nullable String chosenPaths() {
         return paths.isEmpty() ? null : String.join(",", paths);
     }
 
@@ -242,12 +256,17 @@ private @Nullable String chosenPaths() {
         if (parts.length != 2) {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
         }
-        ObjectNode connection = caller.isEmpty() ? Json.object().put("address", address) : Json.object().put("call-home", caller).put("protocol", "netconf");
+        ObjectNode connection = caller.isEmpty()
+                ? Json.object().put("address", address)
+                : Json.object().put("call-home", caller).put("protocol", "netconf");
         if (terminal.isInteractive()) {
             connection.put("drift", "report");
         }
         if (netconf && caller.isEmpty()) {
             connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
+        }
+        if (!proxy.isEmpty()) {
+            connection.put("proxy", proxy);
         }
         if (port != 0) {
             connection.put("port", port);

@@ -59,7 +59,7 @@ public final class TargetCommands {
         TargetsAddCommand.addTo(targets);
         TargetsRemoveCommand.addTo(targets);
         ObserveCommands.addTo(targets);
-CallersCommand.addTo(targets);
+        CallersCommand.addTo(targets);
     }
 
     private static List<String> table(TargetListDto list) {

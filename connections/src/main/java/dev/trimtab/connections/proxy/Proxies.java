@@ -1,6 +1,5 @@
 package dev.trimtab.connections.proxy;
 
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Proxy;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The named proxies of a server. Each gets a {@link ProxyBridge} at its first use, whose address then stays. Thread-safe. */
 public final class Proxies implements AutoCloseable {
@@ -27,7 +27,7 @@ public final class Proxies implements AutoCloseable {
     });
 
     private final Source source;
-private final @Nullable OutboundProxy outbound;
+    private final @Nullable OutboundProxy outbound;
     private final Map<String, ProxyBridge> bridges = new ConcurrentHashMap<>();
     private boolean isClosed;
 
@@ -42,15 +42,19 @@ private final @Nullable OutboundProxy outbound;
         }
     }
 
-    public Proxies(Source source) { this(source, null); }
+    public Proxies(Source source) {
+        this(source, null);
+    }
 
-public Proxies(Source source, @Nullable OutboundProxy outbound) {
-this.source = source;
-this.outbound = outbound;
-}
+    public Proxies(Source source, @Nullable OutboundProxy outbound) {
+        this.source = source;
+        this.outbound = outbound;
+    }
 
-/** The company's proxy. It is none of the named ones, and no other method uses it. */
-public OutboundProxy outbound() { return outbound == null ? OutboundProxy.NONE : outbound; }
+    /** The company's proxy. It is none of the named ones, and no other method uses it. */
+    public OutboundProxy outbound() {
+        return outbound == null ? OutboundProxy.NONE : outbound;
+    }
 
     public synchronized ProxyBridge bridge(String name) throws ProxyException {
         ProxyBridge bridge = bridges.get(name);

@@ -1,8 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
-import dev.trimtab.southbound.netconf.session.CallHome;
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -11,6 +8,7 @@ import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
@@ -29,7 +27,9 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.gnmi.GnmiProbe;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.netconf.NetconfProbe;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,7 +41,12 @@ import org.jspecify.annotations.Nullable;
  * Tells an administrator whether a system answers, and accepts a login: {@code POST /api/v1/targets/{target}/connection-test}. It only reads,
  * and only where the real connection may. See ADR 106.
  */
-record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials, CallHome callHome, OutboundProxy outbound) {
+record ConnectionProbe(
+        Kernel kernel,
+        ChangeSets changeSets,
+        ServerCredentials credentials,
+        CallHome callHome,
+        OutboundProxy outbound) {
 
     private static final int URL_MAX = 2048;
 
@@ -95,7 +100,8 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
             case "git" -> {
                 refuse(query, protocol, "backend", "proxy");
                 yield (target.equals(TargetId.SYSTEM)
-                                ? new ConnectionCalls(AdapterHost.access(repository(system, url, login), source, proxies))
+                                ? new ConnectionCalls(
+                                        AdapterHost.access(repository(system, url, login), source, proxies))
                                 : calls)
                         .git(url, login);
             }

@@ -1,6 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.access.credentials.CredentialReport;
 import dev.trimtab.access.credentials.CredentialValidation;
 import dev.trimtab.access.credentials.ServerCredentials;
@@ -12,6 +11,7 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,8 @@ import java.util.List;
  *
  * @param folders has the folders of credentials
  */
-record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes) implements Feature {
+record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes)
+        implements Feature {
     /** Nothing announces a new folder. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -37,10 +38,15 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, De
 
     @Override
     public void routes(RestApi api) {
-        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()), deviceRoutes.callHome(), deviceRoutes.proxies().outbound());
+        var probe = new ConnectionProbe(
+                kernel,
+                changeSets,
+                new ServerCredentials(folders, kernel.targets()),
+                deviceRoutes.callHome(),
+                deviceRoutes.proxies().outbound());
         api.routes().answer(CredentialsApi.TEST_CONNECTION, probe::post);
         var devices = new NetconfResource(kernel, changeSets, probe.credentials(), deviceRoutes);
-api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);
+        api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);
         api.routes().answer(CredentialsApi.FETCH_HOST_KEY, devices::hostKey);
         api.routes().answerJson(CredentialsApi.FETCH_DEVICE_MODEL, devices::model);
     }

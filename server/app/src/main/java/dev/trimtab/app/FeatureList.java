@@ -1,8 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.instruments.metrics.Prometheus;
-import dev.trimtab.southbound.netconf.session.CallHome;
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -18,8 +15,11 @@ import dev.trimtab.feature.rollouts.RolloutsFeature;
 import dev.trimtab.feature.services.ServicesFeature;
 import dev.trimtab.feature.sims.SimsFeature;
 import dev.trimtab.feature.telemetry.TelemetryFeature;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -32,12 +32,17 @@ public final class FeatureList {
     /** Their makers; {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
             Path data,
-            Path credentials, CallHome callHome,
+            Path credentials,
+            CallHome callHome,
             UnrestoredTargets unrestored,
             Function<TargetId, Access> access,
             KeysFeature.Local keys) {
         return List.of(
-                p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials, new DeviceRoutes(p.base().proxies(), callHome)),
+                p -> new CredentialsFeature(
+                        p.kernel(),
+                        p.changeSets(),
+                        credentials,
+                        new DeviceRoutes(p.base().proxies(), callHome)),
                 p -> new KeysFeature(
                         p.kernel(),
                         p.base().audit(),
@@ -51,7 +56,8 @@ public final class FeatureList {
                         p.ownership(),
                         p.changeRequests(),
                         p.past(),
-                        p.base().logins(), p.base().proxies(),
+                        p.base().logins(),
+                        p.base().proxies(),
                         p.base().supervisor(),
                         p.base().identities().people(),
                         p.features()::unfinishedWork,
@@ -60,7 +66,10 @@ public final class FeatureList {
                 p -> new ApprovalsFeature(
                         p.kernel(), p.changeRequests(), p.base().identities().people()),
                 p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
-                p -> new TelemetryFeature(p.kernel(), new Prometheus(p.base().logins(), p.base().proxies()), new ListedSites(p.kernel().targets(), p.base().proxies())::refusal,
+                p -> new TelemetryFeature(
+                        p.kernel(),
+                        new Prometheus(p.base().logins(), p.base().proxies()),
+                        new ListedSites(p.kernel().targets(), p.base().proxies())::refusal,
                         p.base().instruments(),
                         p.history(),
                         p.changeSets(),
@@ -81,7 +90,8 @@ public final class FeatureList {
                         p.backendService()),
                 p -> new AlarmsFeature(
                         p.kernel(),
-                        p.base().logins(), p.base().proxies().outbound(),
+                        p.base().logins(),
+                        p.base().proxies().outbound(),
                         p.changeSets(),
                         p.changeRequests(),
                         p.workflows(),

@@ -1,9 +1,9 @@
 package dev.trimtab.app;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 /** What is slow to load and needs no store, so that it loads while the store opens. It serves one {@link Standby}. */
 final class Loading implements AutoCloseable {
     private final Targets targets;
-private final OutboundProxy outboundProxy;
+    private final OutboundProxy outboundProxy;
     private final ModelLoader program = new ModelLoader();
     private final CompletableFuture<Models> models = CompletableFuture.supplyAsync(program::load);
     private final CompletableFuture<Authorizer> policy;
@@ -26,8 +26,8 @@ private final OutboundProxy outboundProxy;
     Loading(ServerConfig config, Clock clock) {
         var all = new Targets(new ChangeFeed(config.limits().changesHeld()));
         this.targets = all;
-var proxy = new OutboundProxy(config.outboundProxy().orElse(null));
-this.outboundProxy = proxy;
+        var proxy = new OutboundProxy(config.outboundProxy().orElse(null));
+        this.outboundProxy = proxy;
         this.policy = CompletableFuture.supplyAsync(() -> config.opa()
                 .map(opa -> PolicyAuthorizer.at(opa, all))
                 .orElseGet(() -> PolicyAuthorizer.inProcess(all)));
@@ -46,9 +46,11 @@ this.outboundProxy = proxy;
         return targets;
     }
 
-    OutboundProxy outboundProxy() { return outboundProxy; }
+    OutboundProxy outboundProxy() {
+        return outboundProxy;
+    }
 
-ModelLoader program() {
+    ModelLoader program() {
         return program;
     }
 
@@ -75,6 +77,6 @@ ModelLoader program() {
     @Override
     public void close() {
         program.close();
-outboundProxy.close();
+        outboundProxy.close();
     }
 }

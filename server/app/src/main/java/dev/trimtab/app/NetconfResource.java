@@ -1,17 +1,16 @@
 package dev.trimtab.app;
 
-import dev.trimtab.contract.credentials.UnknownCallerDto;
-import dev.trimtab.contract.credentials.CallerListDto;
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.contract.credentials.CallerListDto;
 import dev.trimtab.contract.credentials.DeviceModelRequestDto;
 import dev.trimtab.contract.credentials.HostKeyDto;
 import dev.trimtab.contract.credentials.HostKeyRequestDto;
+import dev.trimtab.contract.credentials.UnknownCallerDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -23,6 +22,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.netconf.NetconfProbe;
 import dev.trimtab.southbound.netconf.session.HostKey;
 import java.io.IOException;
@@ -46,24 +46,37 @@ final class NetconfResource {
     private final Kernel kernel;
     private final ChangeSets changeSets;
     private final ServerCredentials credentials;
-private final DeviceRoutes routes;
+    private final DeviceRoutes routes;
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
     /** A device as a request names it. */
-private record Device(String address, @Nullable Integer port, @Nullable String proxy) {
-boolean isOf(ConnectionSettings settings) {
-return settings.addresses().equals(List.of(address)) && Objects.equals(settings.proxy(), proxy) && (settings.callsHome() ? port == null : settings.port() == Objects.requireNonNullElse(port, PORT));
-}
+    private record Device(
+            String address,
+            @Nullable Integer port,
+            @Nullable String proxy) {
+        boolean isOf(ConnectionSettings settings) {
+            return settings.addresses().equals(List.of(address))
+                    && Objects.equals(settings.proxy(), proxy)
+                    && (settings.callsHome()
+                            ? port == null
+                            : settings.port() == Objects.requireNonNullElse(port, PORT));
+        }
 
-ObjectNode connection() {
-ObjectNode connection = ConnectionSettings.isFingerprint(address) ? Json.object().put("call-home", address) : Json.object().put("address", address).put("port", PORT);
-if (port != null) { connection.put("port", port); }
-if (proxy != null) { connection.put("proxy", proxy); }
-return connection.put("protocol", "netconf");
-}
-}
+        ObjectNode connection() {
+            ObjectNode connection = ConnectionSettings.isFingerprint(address)
+                    ? Json.object().put("call-home", address)
+                    : Json.object().put("address", address).put("port", PORT);
+            if (port != null) {
+                connection.put("port", port);
+            }
+            if (proxy != null) {
+                connection.put("proxy", proxy);
+            }
+            return connection.put("protocol", "netconf");
+        }
+    }
 
-@FunctionalInterface
+    @FunctionalInterface
     private interface Question<T> {
         T ask(NetconfProbe device) throws IOException;
     }
@@ -72,18 +85,28 @@ return connection.put("protocol", "netconf");
         this.kernel = kernel;
         this.changeSets = changeSets;
         this.credentials = credentials;
-this.routes = routes;
-}
+        this.routes = routes;
+    }
 
-CallerListDto callers(Call<?> call) {
-TriedSettings.requireAdministrator(kernel.authorizer(), call.principal(), "list callers");
-return new CallerListDto(routes.callHome().isListening(), routes.callHome().unknown().stream().map(one -> new UnknownCallerDto(one.key().fingerprint(), one.key().type(), one.address(), one.lastCall(), one.isConnected())).toList());
-}
+    CallerListDto callers(Call<?> call) {
+        TriedSettings.requireAdministrator(kernel.authorizer(), call.principal(), "list callers");
+        return new CallerListDto(
+                routes.callHome().isListening(),
+                routes.callHome().unknown().stream()
+                        .map(one -> new UnknownCallerDto(
+                                one.key().fingerprint(),
+                                one.key().type(),
+                                one.address(),
+                                one.lastCall(),
+                                one.isConnected()))
+                        .toList());
+    }
 
     HostKeyDto hostKey(Call<HostKeyRequestDto> call) {
         HostKeyRequestDto body = body(call);
-        HostKey key =
-                ask(allowed(call.principal(), new Device(body.address(), body.port(), body.proxy()), null, null), NetconfProbe::hostKey);
+        HostKey key = ask(
+                allowed(call.principal(), new Device(body.address(), body.port(), body.proxy()), null, null),
+                NetconfProbe::hostKey);
         return new HostKeyDto(key.type(), key.fingerprint(), key.line());
     }
 
@@ -93,8 +116,11 @@ return new CallerListDto(routes.callHome().isListening(), routes.callHome().unkn
         if (!wanted.stream().allMatch(name -> name.matches("[\\w.-]*(\\*[\\w.-]*){0,3}"))) {
             throw Json.malformed("implement has names of modules, each with at most three *");
         }
-        ConnectionSettings settings =
-                allowed(call.principal(), new Device(body.address(), body.port(), body.proxy()), body.profile(), body.credentials());
+        ConnectionSettings settings = allowed(
+                call.principal(),
+                new Device(body.address(), body.port(), body.proxy()),
+                body.profile(),
+                body.credentials());
         return ask(settings, device -> device.model(wanted, body.skipMissingOr(false)));
     }
 
@@ -123,9 +149,7 @@ return new CallerListDto(routes.callHome().isListening(), routes.callHome().unkn
         return kernel.targets().all().stream()
                 .flatMap(view -> kernel.targets().settings(view.snapshot().target()).stream())
                 .flatMap(target -> target.backends().values().stream())
-                .filter(one -> one.netconf() != null
-                        && device.isOf(one)
-                        && profile == null)
+                .filter(one -> one.netconf() != null && device.isOf(one) && profile == null)
                 .filter(one -> login == null || login.equals(one.security().credentials()))
                 .findFirst()
                 .orElseGet(() -> tried(

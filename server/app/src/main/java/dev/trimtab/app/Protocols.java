@@ -1,7 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.southbound.netconf.session.CallHome;
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.TargetView;
@@ -14,7 +12,9 @@ import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.gnmi.GnmiConnector;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.netconf.NetconfConnector;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,7 +22,8 @@ import java.util.function.Function;
 record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connector, AutoCloseable {
     static Protocols of(
             CredentialSource credentials,
-            Proxies proxies, CallHome callHome,
+            Proxies proxies,
+            CallHome callHome,
             int messageBytesMax,
             AdapterHost adapters,
             Leadership leadership,
@@ -31,7 +32,8 @@ record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connec
                 target -> targets.find(target).map(TargetView::model);
         return new Protocols(
                 new GnmiConnector(credentials, proxies, messageBytesMax, adapters, models),
-                new NetconfConnector(credentials, new DeviceRoutes(proxies, callHome), messageBytesMax, leadership, models));
+                new NetconfConnector(
+                        credentials, new DeviceRoutes(proxies, callHome), messageBytesMax, leadership, models));
     }
 
     @Override

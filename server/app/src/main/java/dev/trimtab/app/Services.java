@@ -1,6 +1,5 @@
 package dev.trimtab.app;
 
-import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.access.audit.AuditBackup;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.CredentialVerifier;
@@ -32,6 +31,7 @@ import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.adapter.Adapters;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.southbound.proxy.ProxyHealth;
 import dev.trimtab.store.backup.BackupSchedule;
 import dev.trimtab.store.backup.Backups;
@@ -59,7 +59,7 @@ final class Services implements AutoCloseable {
     private final CloseStack parts = new CloseStack();
     private final Clock clock = Clock.systemUTC();
     private final Adapters adapters = new Adapters();
-private final CallHome callHome = parts.keep(new CallHome());
+    private final CallHome callHome = parts.keep(new CallHome());
     private final ServerConfig config;
     private final Standby standby;
     private final Targets targets;
@@ -91,7 +91,9 @@ private final CallHome callHome = parts.keep(new CallHome());
         this.standby = standby;
         this.targets = standby.loading().targets();
         this.report = new ModelReport(standby.loading().models(), targets, clock);
-        this.proxies = parts.keep(new Proxies(ProxySettings.committed(targets, credentials()), standby.loading().outboundProxy()));
+        this.proxies = parts.keep(new Proxies(
+                ProxySettings.committed(targets, credentials()),
+                standby.loading().outboundProxy()));
         try {
             standby.lead(node.name());
             RaftConfigStore store = standby.store();
@@ -115,7 +117,8 @@ private final CallHome callHome = parts.keep(new CallHome());
                     FeatureList.of(
                             config.data(),
                             config.credentials(),
-                            callHome, southbound.unrestored(),
+                            callHome,
+                            southbound.unrestored(),
                             host::access,
                             new KeysFeature.Local(
                                     new DataKeys(store.reencryption(), () -> askForKeys(node), clock),
@@ -124,7 +127,7 @@ private final CallHome callHome = parts.keep(new CallHome());
                                     config.cluster().isPresent()))));
             this.platform = features.platform();
             startControllers(southbound, node);
-config.callHome().ifPresent(address -> callHome.listen(address.host(), address.port()));
+            config.callHome().ifPresent(address -> callHome.listen(address.host(), address.port()));
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;

@@ -1,6 +1,5 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.southbound.netconf.DeviceRoutes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.connections.Credentials;
@@ -19,6 +18,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.netconf.NetconfConnector;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
@@ -103,7 +103,11 @@ record NetconfBench(Path folder) {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, file -> file.getValue().asText()));
         return new NetconfConnector(
-                name -> Credentials.of(name, files), DeviceRoutes.none(), 64 << 20, new Leadership() {}, _ -> Optional.of(model));
+                name -> Credentials.of(name, files),
+                DeviceRoutes.none(),
+                64 << 20,
+                new Leadership() {},
+                _ -> Optional.of(model));
     }
 
     private static Backend connect(Netconfd device, NetconfConnector connector) throws InterruptedException {

@@ -2,202 +2,236 @@ package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.security.MessageDigest;
+
 import dev.trimtab.core.runtime.CloseStack;
-import dev.trimtab.fixtures.netconf.HomeCall;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import dev.trimtab.fixtures.server.ServerProcess;
-import dev.trimtab.fixtures.proxy.Decoy;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.netconf.Netconfd;
-import dev.trimtab.fixtures.proxy.SshSite;
 import dev.trimtab.fixtures.net.Ports;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
+import dev.trimtab.fixtures.netconf.HomeCall;
+import dev.trimtab.fixtures.netconf.Netconfd;
+import dev.trimtab.fixtures.proxy.Decoy;
+import dev.trimtab.fixtures.proxy.SshSite;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** netconfd where the server cannot reach it: it calls home, or is behind an OpenSSH tunnel. */
 @Needs("netconfd")
 class RemoteNetconfTest {
-private static final String SYSTEM = "/system/v1.0.x/system/system";
-private static final int CALL_PORT = Ports.freeBlock();
+    private static final String SYSTEM = "/system/v1.0.x/system/system";
+    private static final int CALL_PORT = Ports.freeBlock();
 
-@TempDir
-private static Path folder;
+    @TempDir
+    private static Path folder;
 
-private static ServerProcess server;
-private static Clients clients;
-private static Program trimtab;
+    private static ServerProcess server;
+    private static Clients clients;
+    private static Program trimtab;
 
-private final CloseStack parts = new CloseStack();
+    private final CloseStack parts = new CloseStack();
 
-@BeforeAll
-static void startServer() {
-server = ServerProcess.start(Program.jar("server/app/target/trimtab-server.jar").command(), folder.resolve("server"), Map.of("call-home-address", "127.0.0.1", "call-home-port", Integer.toString(CALL_PORT)));
-clients = new Clients(server);
-trimtab = Program.trimtab().in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
-trimtab.runWithInput(server.password() + "\n", "login", "--server", clients.url(), "--user", "admin");
-}
+    @BeforeAll
+    static void startServer() {
+        server = ServerProcess.start(
+                Program.jar("server/app/target/trimtab-server.jar").command(),
+                folder.resolve("server"),
+                Map.of("call-home-address", "127.0.0.1", "call-home-port", Integer.toString(CALL_PORT)));
+        clients = new Clients(server);
+        trimtab = Program.trimtab()
+                .in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
+        trimtab.runWithInput(server.password() + "\n", "login", "--server", clients.url(), "--user", "admin");
+    }
 
-@AfterAll
-static void stopServer() {
-if (server != null) {
-clients.close();
-server.close();
-}
-}
+    @AfterAll
+    static void stopServer() {
+        if (server != null) {
+            clients.close();
+            server.close();
+        }
+    }
 
-@AfterEach
-void stopDevices() { parts.close(); }
+    @AfterEach
+    void stopDevices() {
+        parts.close();
+    }
 
-@Test
-void callerIsAdoptedOnOneConnectionAndItsNewestCallWins() throws Exception {
-Netconfd device = device("roof");
-HomeCall first = call(device);
-String key = fingerprint(device);
-await().untilAsserted(() -> assertThat(run("targets callers")).contains(key, "ssh-ed25519", "127.0.0.1"));
+    @Test
+    void callerIsAdoptedOnOneConnectionAndItsNewestCallWins() throws Exception {
+        Netconfd device = device("roof");
+        HomeCall first = call(device);
+        String key = fingerprint(device);
+        await().untilAsserted(() -> assertThat(run("targets callers")).contains(key, "ssh-ed25519", "127.0.0.1"));
 
-adopt("roof", key);
-setName("roof", "roof", "first");
-awaitName(device, "first");
-run("models update roof --version 1.1.0");
+        adopt("roof", key);
+        setName("roof", "roof", "first");
+        awaitName(device, "first");
+        run("models update roof --version 1.1.0");
 
-assertThat(run("targets callers")).doesNotContain(key);
-assertThat(test("roof")).contains("answers in NETCONF");
-assertThat(device.file("sshd.log")).containsOnlyOnce("Accepted password");
-await("closed sessions end at the device").untilAsserted(() -> assertThat(clients.rest("GET", "/roof/v1.0.x/roof/netconf-state/sessions", "", "").body().path("session")).hasSize(2));
+        assertThat(run("targets callers")).doesNotContain(key);
+        assertThat(test("roof")).contains("answers in NETCONF");
+        assertThat(device.file("sshd.log")).containsOnlyOnce("Accepted password");
+        await("closed sessions end at the device")
+                .untilAsserted(() -> assertThat(clients.rest("GET", "/roof/v1.0.x/roof/netconf-state/sessions", "", "")
+                                .body()
+                                .path("session"))
+                        .hasSize(2));
 
-HomeCall second = call(device);
-await().until(() -> !first.isOpen());
-setName("roof", "roof", "second");
-awaitName(device, "second");
+        HomeCall second = call(device);
+        await().until(() -> !first.isOpen());
+        setName("roof", "roof", "second");
+        awaitName(device, "second");
 
-second.close();
-setName("roof", "roof", "third");
-awaitState("roof", "unreachable");
-call(device);
-awaitName(device, "third");
-}
+        second.close();
+        setName("roof", "roof", "third");
+        awaitState("roof", "unreachable");
+        call(device);
+        awaitName(device, "third");
+    }
 
-@Test
-void anotherKeyGetsNoPasswordUntilItIsPinnedAndIsThenHeld() throws Exception {
-Netconfd old = device("old");
-Netconfd spare = device("spare");
-call(old);
-await().until(() -> run("targets callers").contains(fingerprint(old)));
-adopt("mast", fingerprint(old));
-setName("mast", "mast", "mast");
-awaitName(old, "mast");
-awaitState("mast", "in-sync");
-String key = fingerprint(spare);
-call(spare);
+    @Test
+    void anotherKeyGetsNoPasswordUntilItIsPinnedAndIsThenHeld() throws Exception {
+        Netconfd old = device("old");
+        Netconfd spare = device("spare");
+        call(old);
+        await().until(() -> run("targets callers").contains(fingerprint(old)));
+        adopt("mast", fingerprint(old));
+        setName("mast", "mast", "mast");
+        awaitName(old, "mast");
+        awaitState("mast", "in-sync");
+        String key = fingerprint(spare);
+        call(spare);
 
-send("PATCH", SYSTEM + "/targets/target/mast/connection", "{'call-home':'" + key + "'}");
+        send("PATCH", SYSTEM + "/targets/target/mast/connection", "{'call-home':'" + key + "'}");
 
-awaitState("mast", "not accepted yet");
-assertThat(spare.file("sshd.log")).doesNotContain("password");
-store("mast", key);
-awaitState("mast", "its new address");
-assertThat(spare.file("startup.xml")).doesNotContain("mast");
+        awaitState("mast", "not accepted yet");
+        assertThat(spare.file("sshd.log")).doesNotContain("password");
+        store("mast", key);
+        awaitState("mast", "its new address");
+        assertThat(spare.file("startup.xml")).doesNotContain("mast");
 
-store("other", key);
-assertThat(refusal("models add --name x --version 1.0.0 --credentials other --from-device " + key)).contains("call-home");
-String twin = "import twin --credentials mast --model mast/1.0.0 --call-home ";
-assertThat(refusal(twin + key)).contains("unique");
-assertThat(refusal(twin + "SHA256:short")).contains("43 characters");
-assertThat(refusal(twin + fingerprint(old) + " --port 830")).contains("has no port");
-}
+        store("other", key);
+        assertThat(refusal("models add --name x --version 1.0.0 --credentials other --from-device " + key))
+                .contains("call-home");
+        String twin = "import twin --credentials mast --model mast/1.0.0 --call-home ";
+        assertThat(refusal(twin + key)).contains("unique");
+        assertThat(refusal(twin + "SHA256:short")).contains("43 characters");
+        assertThat(refusal(twin + fingerprint(old) + " --port 830")).contains("has no port");
+    }
 
-@Test
-void twoSitesHaveOneAddressAndTheCentreGetsNoConnection() throws Exception {
-Decoy decoy = parts.keep(new Decoy());
-Netconfd north = device("north");
-Netconfd south = device("south");
-SshSite tunnel = site("north", 2, decoy.port(), north);
-site("south", 3, decoy.port(), south);
-String host = "@localhost:" + decoy.port();
-store("sites", "via-north" + host);
-run("models add --name sites --version 1.0.0 --implement radio --credentials sites --from-device via-north" + host);
-for (String site : List.of("north", "south")) {
-send("POST", "/api/v1/targets", "{'name':'%s','model':'sites','version':'1.0.0','connection':{'protocol':'netconf','proxy':'%s','address':'localhost','port':%d,'credentials':'sites'}}".formatted(site, site, decoy.port()));
-setName("sites", site, site);
-}
+    @Test
+    void twoSitesHaveOneAddressAndTheCentreGetsNoConnection() throws Exception {
+        Decoy decoy = parts.keep(new Decoy());
+        Netconfd north = device("north");
+        Netconfd south = device("south");
+        SshSite tunnel = site("north", 2, decoy.port(), north);
+        site("south", 3, decoy.port(), south);
+        String host = "@localhost:" + decoy.port();
+        store("sites", "via-north" + host);
+        run("models add --name sites --version 1.0.0 --implement radio --credentials sites --from-device via-north"
+                + host);
+        run("import north --netconf --proxy north --address localhost --credentials sites --model sites/1.0.0 --port "
+                + decoy.port());
+        send(
+                "POST",
+                "/api/v1/targets",
+                "{'name':'south','model':'sites','version':'1.0.0','connection':{'protocol':'netconf','proxy':'south','address':'localhost','port':%d,'credentials':'sites'}}"
+                        .formatted(decoy.port()));
+        setName("sites", "north", "north");
+        setName("sites", "south", "south");
 
-awaitName(north, "north");
-assertThat(test("south")).contains("not accepted yet", "--ssh-host via-south" + host);
-store("sites", "via-north" + host + " --ssh-host via-south" + host);
-awaitName(south, "south");
-run("models update south --version 1.1.0");
+        awaitName(north, "north");
+        assertThat(test("south")).contains("not accepted yet", "--ssh-host via-south" + host);
+        store("sites", "via-north" + host + " --ssh-host via-south" + host);
+        awaitName(south, "south");
+        run("models update south --version 1.1.0");
 
-tunnel.cut();
-setName("sites", "north", "later");
-awaitState("north", "the proxy north");
-assertThat(test("north")).contains("the proxy north");
-tunnel.connect();
-awaitName(north, "later");
-assertThat(refusal("models add --name x --version 1.0.0 --credentials sites --from-device via-west" + host)).contains("west");
-assertThat(decoy.connections()).isZero();
-}
+        tunnel.cut();
+        setName("sites", "north", "later");
+        awaitState("north", "the proxy north");
+        assertThat(test("north")).contains("the proxy north");
+        tunnel.connect();
+        awaitName(north, "later");
+        assertThat(refusal("models add --name x --version 1.0.0 --credentials sites --from-device via-west" + host))
+                .contains("west");
+        assertThat(decoy.connections()).isZero();
+    }
 
-private Netconfd device(String name) throws Exception {
-return parts.keep(new Netconfd(Program.HOME, folder.resolve(name), "--with-startup=true"));
-}
+    private Netconfd device(String name) throws Exception {
+        return parts.keep(new Netconfd(Program.HOME, folder.resolve(name), "--with-startup=true"));
+    }
 
-private HomeCall call(Netconfd device) throws IOException { return parts.keep(new HomeCall(device.port(), CALL_PORT)); }
+    private HomeCall call(Netconfd device) throws IOException {
+        return parts.keep(new HomeCall(device.port(), CALL_PORT));
+    }
 
-private SshSite site(String name, int number, int port, Netconfd device) throws Exception {
-SshSite site = parts.keep(new SshSite(Program.HOME, folder.resolve("site-" + name), number));
-site.serve(port, device.port());
-send("PUT", SYSTEM + "/proxies/proxy/" + name, "{'url':'" + site.url() + "'}");
-return site;
-}
+    private SshSite site(String name, int number, int port, Netconfd device) throws Exception {
+        SshSite site = parts.keep(new SshSite(Program.HOME, folder.resolve("site-" + name), number));
+        site.serve(port, device.port());
+        send("PUT", SYSTEM + "/proxies/proxy/" + name, "{'url':'" + site.url() + "'}");
+        return site;
+    }
 
-private static String fingerprint(Netconfd device) throws Exception {
-byte[] key = Base64.getDecoder().decode(device.file("host-key.pub").split("\\s", -1)[1]);
-return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
-}
+    private static String fingerprint(Netconfd device) throws Exception {
+        byte[] key = Base64.getDecoder().decode(device.file("host-key.pub").split("\\s", -1)[1]);
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(MessageDigest.getInstance("SHA-256").digest(key));
+    }
 
-private static void adopt(String name, String key) {
-store(name, key);
-run("models add --from-device %s --credentials %s --name %s --version 1.0.0 --implement radio,ietf-netconf-monitoring".formatted(key, name, name));
-run("import %s --call-home %s --credentials %s --model %s/1.0.0".formatted(name, key, name, name));
-}
+    private static void adopt(String name, String key) {
+        store(name, key);
+        run(
+                "models add --from-device %s --credentials %s --name %s --version 1.0.0 --implement radio,ietf-netconf-monitoring"
+                        .formatted(key, name, name));
+        run("import %s --call-home %s --credentials %s --model %s/1.0.0".formatted(name, key, name, name));
+    }
 
-private static void store(String name, String host) { run("credentials set " + name + " --ask username --ask password --ssh-host " + host); }
+    private static void store(String name, String host) {
+        run("credentials set " + name + " --ask username --ask password --ssh-host " + host);
+    }
 
-private static String run(String command) {
-Program.Outcome outcome = trimtab.runWithInput("netconf\nsecret\ny\ny\n", command.split(" "));
-assertThat(outcome.exit()).as(outcome.text()).isZero();
-return outcome.text();
-}
+    private static String run(String command) {
+        Program.Outcome outcome = trimtab.runWithInput("netconf\nsecret\ny\ny\n", command.split(" "));
+        assertThat(outcome.exit()).as(outcome.text()).isZero();
+        return outcome.text();
+    }
 
-private static String refusal(String command) {
-Program.Outcome outcome = trimtab.run(command.split(" "));
-assertThat(outcome.exit()).as(outcome.text()).isNotZero();
-return outcome.text();
-}
+    private static String refusal(String command) {
+        Program.Outcome outcome = trimtab.run(command.split(" "));
+        assertThat(outcome.exit()).as(outcome.text()).isNotZero();
+        return outcome.text();
+    }
 
-private static String test(String target) { return send("POST", "/api/v1/targets/" + target + "/connection-test?protocol=netconf", ""); }
+    private static String test(String target) {
+        return send("POST", "/api/v1/targets/" + target + "/connection-test?protocol=netconf", "");
+    }
 
-private static void setName(String model, String target, String name) { send("PATCH", "/" + model + "/v1.0.x/" + target, "{'radio':{'name':'" + name + "'}}"); }
+    private static void setName(String model, String target, String name) {
+        send("PATCH", "/" + model + "/v1.0.x/" + target, "{'radio':{'name':'" + name + "'}}");
+    }
 
-private static void awaitName(Netconfd device, String name) {
-await().ignoreExceptions().untilAsserted(() -> assertThat(device.file("startup.xml")).contains(">" + name + "<"));
-}
+    private static void awaitName(Netconfd device, String name) {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(device.file("startup.xml")).contains(">" + name + "<"));
+    }
 
-private static void awaitState(String target, String words) {
-await().untilAsserted(() -> assertThat(send("GET", "/api/v1/targets/" + target, "")).contains(words));
-}
+    private static void awaitState(String target, String words) {
+        await().untilAsserted(() ->
+                assertThat(send("GET", "/api/v1/targets/" + target, "")).contains(words));
+    }
 
-private static String send(String method, String path, String body) {
-Clients.Answer answer = clients.rest(method, path, body.replace('\'', '"'), "");
-assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isBetween(200, 299);
-return answer.body().toString();
-}
+    private static String send(String method, String path, String body) {
+        Clients.Answer answer = clients.rest(method, path, body.replace('\'', '"'), "");
+        assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isBetween(200, 299);
+        return answer.body().toString();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.sequences;
 
-import dev.trimtab.southbound.netconf.session.CallHome;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
@@ -16,6 +15,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.store.keys.DataKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,8 @@ final class Scenarios {
                 LOADED.computeIfAbsent(scenario, Scenarios::load),
                 (data, unrestored) -> FeatureList.of(
                         data,
-                        data, new CallHome(),
+                        data,
+                        new CallHome(),
                         unrestored,
                         _ -> {
                             throw new IllegalStateException("no scenario has an adapter");

@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.git;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import java.io.File;
 import java.io.IOException;
 import java.net.Proxy;
@@ -45,8 +45,11 @@ final class Connection implements AutoCloseable {
         var connection = new Connection(Transport.open(clone, settings.address()));
         try {
             if (connection.transport instanceof TransportHttp http) {
-http.setHttpConnectionFactory(connections(access.proxies().outbound(), credentials == null ? null : credentials.tls()));
-if (credentials != null) { logIn(http, credentials); }
+                http.setHttpConnectionFactory(
+                        connections(access.proxies().outbound(), credentials == null ? null : credentials.tls()));
+                if (credentials != null) {
+                    logIn(http, credentials);
+                }
             } else if (credentials != null && connection.transport instanceof SshTransport transport) {
                 connection.ssh = new SshLogin(credentials);
                 transport.setSshSessionFactory(connection.ssh.sessions());
@@ -77,11 +80,14 @@ if (credentials != null) { logIn(http, credentials); }
     }
 
     private static JDKHttpConnectionFactory connections(OutboundProxy outbound, @Nullable Tls tls) {
-return new JDKHttpConnectionFactory() {
+        return new JDKHttpConnectionFactory() {
             @Override
             public HttpConnection create(URL url, @Nullable Proxy proxy) throws IOException {
-                HttpConnection connection = super.create(url, outbound.select(url).orElse(proxy));
-if (tls == null) { return connection; }
+                HttpConnection connection =
+                        super.create(url, outbound.select(url).orElse(proxy));
+                if (tls == null) {
+                    return connection;
+                }
                 try {
                     connection.configure(tls.keyManagers(), tls.trustManagers(), null);
                 } catch (GeneralSecurityException e) {
@@ -90,10 +96,10 @@ if (tls == null) { return connection; }
                 return connection;
             }
         };
-}
+    }
 
-private static void logIn(TransportHttp https, Credentials credentials) {
-String secret = credentials.text(credentials.has("token") ? "token" : "password");
+    private static void logIn(TransportHttp https, Credentials credentials) {
+        String secret = credentials.text(credentials.has("token") ? "token" : "password");
         if (!secret.isEmpty()) {
             https.setPreemptiveBasicAuthentication(
                     credentials.has("username") ? credentials.text("username") : "git", secret);

@@ -201,7 +201,8 @@ final class Helm {
 
     private void pull(ChartRef chart, String chartVersion, Path file) throws BackendException {
         Map<String, String> ownProxy = shared.settings().helmProxy();
-try (HelmProcess helm = process(ownProxy.isEmpty() ? shared.access().proxies().outbound().environment() : ownProxy)) {
+        try (HelmProcess helm = process(
+                ownProxy.isEmpty() ? shared.access().proxies().outbound().environment() : ownProxy)) {
             var login = ChartLogin.of(chart, shared.access());
             String caFile = login.authorities().isEmpty()
                     ? ""

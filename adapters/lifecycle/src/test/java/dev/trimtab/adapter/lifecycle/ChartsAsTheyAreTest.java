@@ -8,16 +8,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.connections.proxy.NoProxy;
+import dev.trimtab.connections.proxy.OutboundProxy;
+import dev.trimtab.connections.proxy.Proxies;
+import dev.trimtab.connections.proxy.ProxyException;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
 import dev.trimtab.fixtures.kubernetes.ExampleDeployment;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
 import dev.trimtab.testing.Needs;
+import dev.trimtab.testing.SimulatedProxy;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -173,6 +180,35 @@ final class ChartsAsTheyAreTest {
                                 + "','credentials':'lab'}]"));
 
         adapter.expectOn("proxy", "health=ready");
+    }
+
+    @Test
+    void onlyTheChartComesThroughTheOutboundProxy() throws IOException {
+        var login = Files.writeString(folder.resolve("proxy-login"), SimulatedProxy.LOGIN);
+        try (var proxy = new SimulatedProxy(Map.of(
+                        "outside.invalid:80",
+                        URI.create(registry.httpRepository()).getPort()));
+                var outbound = new OutboundProxy(
+                        new OutboundProxy.Settings(proxy.url(), Optional.of(login), new NoProxy("")))) {
+            adapter.close();
+            context.proxies(new Proxies(
+                    name -> {
+                        throw new ProxyException(name, "does not exist");
+                    },
+                    outbound));
+            adapter = new RunningAdapter(context, folder);
+
+            adapter.replace(
+                    "/",
+                    ExampleDeployment.hello(
+                            "'repository':'http://outside.invalid'",
+                            "",
+                            "'trimtab-lifecycle:cluster':[{'name':'outbound','api-server':'" + kubernetes.url()
+                                    + "','credentials':'lab'}]"));
+
+            adapter.expectOn("outbound", "health=ready");
+            assertThat(proxy.asked()).containsExactly("outside.invalid:80");
+        }
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.trimtab.access.oidc;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.log.RecordStore;
 import java.io.IOException;
 import java.time.InstantSource;

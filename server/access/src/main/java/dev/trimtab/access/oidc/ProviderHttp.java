@@ -1,8 +1,8 @@
 package dev.trimtab.access.oidc;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import java.io.IOException;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -14,10 +14,10 @@ final class ProviderHttp {
     private static final int ANSWER_MILLIS = 5_000;
 
     private final Optional<SSLSocketFactory> tls;
-private final OutboundProxy proxy;
+    private final OutboundProxy proxy;
 
     ProviderHttp(Optional<SSLContext> tls, OutboundProxy proxy) {
-this.proxy = proxy;
+        this.proxy = proxy;
         this.tls = tls.map(SSLContext::getSocketFactory);
     }
 
@@ -27,6 +27,6 @@ this.proxy = proxy;
         request.setFollowRedirects(false);
         tls.ifPresent(request::setSSLSocketFactory);
         proxy.select(request.getURL()).ifPresent(request::setProxy);
-return request.send();
+        return request.send();
     }
 }

@@ -1,11 +1,11 @@
 package dev.trimtab.access.oidc;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.ConfigStore;
 import java.io.IOException;

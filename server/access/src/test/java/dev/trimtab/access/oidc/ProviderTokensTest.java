@@ -1,6 +1,5 @@
 package dev.trimtab.access.oidc;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -9,6 +8,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identity;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.ProviderAccount;
 import dev.trimtab.core.log.Codec;

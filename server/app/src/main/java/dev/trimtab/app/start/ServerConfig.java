@@ -1,6 +1,5 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import static dev.trimtab.connections.Tls.trusting;
 
 import dev.trimtab.access.audit.AuditSettings;
@@ -16,6 +15,7 @@ import dev.trimtab.api.rest.http.TlsSettings;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.target.catalog.ModelBounds;
 import dev.trimtab.instruments.TelemetrySettings;
@@ -87,11 +87,13 @@ public record ServerConfig(
         AdapterConfig adapters,
         Address gnmi,
         Optional<TargetId> gnmiTarget,
-        Address rest, Optional<Address> callHome,
+        Address rest,
+        Optional<Address> callHome,
         HttpSettings http,
         Optional<TlsSettings> tls,
         Optional<ClientCertificates> clients,
-        Optional<OidcSettings> oidc, Optional<OutboundProxy.Settings> outboundProxy,
+        Optional<OidcSettings> oidc,
+        Optional<OutboundProxy.Settings> outboundProxy,
         AuditSettings audit,
         Optional<OpaSettings> opa,
         Optional<ClusterSettings> cluster,
@@ -242,7 +244,8 @@ public record ServerConfig(
                 settings.adapters(Path.of(settings.text("data", "data"))),
                 new Address(settings.text("gnmi-address", "127.0.0.1"), settings.number("gnmi-port", 0, 65535, 9339)),
                 settings.target("gnmi-target"),
-                new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)), settings.callHome(),
+                new Address(settings.text("rest-address", "127.0.0.1"), settings.number("rest-port", 0, 65535, 8080)),
+                settings.callHome(),
                 new HttpSettings(
                         settings.origins("rest-origins"),
                         settings.url("rest-url"),
@@ -251,7 +254,8 @@ public record ServerConfig(
                         settings.number("rest-requests-per-second", 0, 1_000_000, 0)),
                 tls,
                 settings.clients(),
-                settings.oidc(), ProxyOptions.read(settings),
+                settings.oidc(),
+                ProxyOptions.read(settings),
                 new AuditSettings(
                         settings.number("audit-days", 1, 36_500, 365),
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),
@@ -328,14 +332,14 @@ public record ServerConfig(
         }
 
         Optional<Address> callHome() {
-var address = new Address(text("call-home-address", "0.0.0.0"), number("call-home-port", 0, 65535, 0));
-if (values.containsKey("call-home-address") && !values.containsKey("call-home-port")) {
-throw new StartException("setting call-home-address needs call-home-port, which is usually 4334");
-}
-return Optional.of(address).filter(_ -> address.port() != 0);
-}
+            var address = new Address(text("call-home-address", "0.0.0.0"), number("call-home-port", 0, 65535, 0));
+            if (values.containsKey("call-home-address") && !values.containsKey("call-home-port")) {
+                throw new StartException("setting call-home-address needs call-home-port, which is usually 4334");
+            }
+            return Optional.of(address).filter(_ -> address.port() != 0);
+        }
 
-Optional<BackupSchedule> backups(Path data) {
+        Optional<BackupSchedule> backups(Path data) {
             @Nullable String folder = optional("backup-folder");
             var interval = Duration.ofMinutes(number("backup-interval-minutes", 1, 525_600, 1440));
             int keep = number("backup-keep", 1, 10_000, 7);
@@ -615,7 +619,8 @@ Optional<BackupSchedule> backups(Path data) {
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        @Nullable String optional(String key) {
+        @Nullable
+        String optional(String key) {
             known.add(key);
             return values.get(key);
         }

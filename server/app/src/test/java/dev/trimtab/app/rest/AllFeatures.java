@@ -1,6 +1,5 @@
 package dev.trimtab.app.rest;
 
-import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
@@ -9,6 +8,7 @@ import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.encryption.KeyLog;
 import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.store.keys.DataKeys;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -28,7 +28,8 @@ public final class AllFeatures {
     static List<Function<Platform, Feature>> of(Path folder) {
         return FeatureList.of(
                 folder,
-                folder, new CallHome(),
+                folder,
+                new CallHome(),
                 new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}, _ -> {}),
                 _ -> {
                     throw new IllegalStateException("these tests have no adapters");

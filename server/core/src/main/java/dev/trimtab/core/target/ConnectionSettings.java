@@ -69,14 +69,14 @@ public record ConnectionSettings(
     }
 
     public boolean callsHome() {
-return isFingerprint(addresses.getFirst());
-}
+        return isFingerprint(addresses.getFirst());
+    }
 
-public static boolean isFingerprint(String address) {
-return address.startsWith("SHA256:");
-}
+    public static boolean isFingerprint(String address) {
+        return address.startsWith("SHA256:");
+    }
 
-public boolean isObserved() {
+    public boolean isObserved() {
         return drift.policy() == Drift.Policy.OBSERVE;
     }
 

@@ -1,6 +1,5 @@
 package dev.trimtab.instruments.metrics;
 
-import dev.trimtab.connections.proxy.Proxies;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
+import dev.trimtab.connections.proxy.Proxies;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -47,11 +47,11 @@ public final class Prometheus implements AutoCloseable {
     }
 
     public Prometheus(CredentialSource logins) {
-this(logins, Proxies.NONE);
-}
+        this(logins, Proxies.NONE);
+    }
 
-public Prometheus(CredentialSource logins, Proxies proxies) {
-this.clients = new HttpClients(proxies);
+    public Prometheus(CredentialSource logins, Proxies proxies) {
+        this.clients = new HttpClients(proxies);
         this.logins = logins;
     }
 

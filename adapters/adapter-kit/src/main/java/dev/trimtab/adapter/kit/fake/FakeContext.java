@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -31,6 +32,7 @@ public final class FakeContext implements AdapterContext {
     private final NavigableMap<String, String> entries = new ConcurrentSkipListMap<>();
     private final AtomicLong generation = new AtomicLong();
     private volatile boolean isLeader = true;
+    private volatile Proxies proxies = Proxies.NONE;
 
     /** A context with its cache in {@code folder/cache}, and the credentials NAME in {@code folder/credentials/NAME}. */
     public FakeContext(LoadedModel model, Path folder) {
@@ -45,6 +47,11 @@ public final class FakeContext implements AdapterContext {
 
     public FakeContext setting(String name, String value) {
         settings.put(name, value);
+        return this;
+    }
+
+    public FakeContext proxies(Proxies ofServer) {
+        proxies = ofServer;
         return this;
     }
 
@@ -106,6 +113,11 @@ public final class FakeContext implements AdapterContext {
             @Override
             public void requireHost(URI address) throws BackendRefusedException {
                 require(String.valueOf(address.getAuthority()));
+            }
+
+            @Override
+            public Proxies proxies() {
+                return proxies;
             }
 
             @Override

@@ -148,8 +148,8 @@ public final class TargetCatalog {
     private static @Nullable ConnectionSettings connection(
             Map<Path, List<String>> leaves, ModelId model, AdapterAccess access) {
         String adapter = optional(leaves, "/adapter");
-        List<String> addresses = new ArrayList<>(all(leaves,  "/address"));
-addresses.addAll(all(leaves, "/call-home"));
+        List<String> addresses = new ArrayList<>(all(leaves, "/address"));
+        addresses.addAll(all(leaves, "/call-home"));
         if (adapter == null && addresses.isEmpty()) {
             return null;
         }

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.contract.alarms.AlarmsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -88,7 +88,8 @@ public final class AlarmsFeature implements Feature {
      */
     public AlarmsFeature(
             Kernel kernel,
-            ServerCredentials logins, OutboundProxy proxy,
+            ServerCredentials logins,
+            OutboundProxy proxy,
             ChangeSets changeSets,
             ChangeRequests changeRequests,
             Workflows workflows,
@@ -106,7 +107,12 @@ public final class AlarmsFeature implements Feature {
         Supplier<NetworkSettings> network = () -> configured().network();
         probes = new ProbeAlarms(targets, network, access, kernel.clock());
         routes = new Routes(
-                kernel, logins, proxy, changeRequests, workflows, () -> configured().routes());
+                kernel,
+                logins,
+                proxy,
+                changeRequests,
+                workflows,
+                () -> configured().routes());
         this.logins = logins;
         trial = new RouteTrial(kernel, changeSets, logins, routes);
         backendAlarms = new BackendAlarms(targets, kernel.clock());

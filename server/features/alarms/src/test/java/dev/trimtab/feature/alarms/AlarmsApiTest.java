@@ -105,7 +105,8 @@ class AlarmsApiTest {
     static Function<Platform, Feature> alarms(Supplier<ServerAlarms.Disk> disk) {
         return p -> new AlarmsFeature(
                 p.kernel(),
-                p.base().logins(), p.base().proxies().outbound(),
+                p.base().logins(),
+                p.base().proxies().outbound(),
                 p.changeSets(),
                 p.changeRequests(),
                 p.workflows(),

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops;
 
-import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
@@ -8,6 +7,7 @@ import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.gitops.GitopsApi;
 import dev.trimtab.contract.gitops.PublicKeyDto;
 import dev.trimtab.contract.gitops.SealingKeyDto;
@@ -49,7 +49,8 @@ public final class GitOpsFeature implements Feature {
             Ownership ownership,
             ChangeRequests changeRequests,
             PastService past,
-            CredentialSource logins, Proxies proxies,
+            CredentialSource logins,
+            Proxies proxies,
             Supervisor supervisor,
             People people,
             Supplier<UnfinishedWork> unfinishedWork,
@@ -69,7 +70,8 @@ public final class GitOpsFeature implements Feature {
                 sealingKeys,
                 new RolloutProgress(unfinishedWork),
                 unrestored,
-                logins, proxies,
+                logins,
+                proxies,
                 clones,
                 kernel.clock());
         gitOps = new GitOps(services, kernel.reads(), kernel.models(), kernel.authorizer(), supervisor);

@@ -1,12 +1,9 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.feature.telemetry.dial.SiteAccess;
-import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.contract.telemetry.TelemetryApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -16,7 +13,9 @@ import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.CommitObserver;
 import dev.trimtab.feature.telemetry.dial.Dials;
+import dev.trimtab.feature.telemetry.dial.SiteAccess;
 import dev.trimtab.instruments.Instruments;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.queries.past.PastService;
 import dev.trimtab.reviews.changeset.ChangeSets;
@@ -37,7 +36,8 @@ public final class TelemetryFeature implements Feature {
 
     public TelemetryFeature(
             Kernel kernel,
-            Prometheus prometheus, SiteAccess sites,
+            Prometheus prometheus,
+            SiteAccess sites,
             Instruments instruments,
             History history,
             ChangeSets changeSets,

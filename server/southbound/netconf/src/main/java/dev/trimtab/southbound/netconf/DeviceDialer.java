@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.netconf;
 
-import dev.trimtab.southbound.netconf.session.CallHome;
-import dev.trimtab.southbound.netconf.session.SshAddress;
-import dev.trimtab.southbound.netconf.session.HostKey;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.connections.CredentialSource;
@@ -11,14 +8,22 @@ import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.southbound.netconf.profile.Profiles;
+import dev.trimtab.southbound.netconf.session.CallHome;
+import dev.trimtab.southbound.netconf.session.HostKey;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.SshAddress;
 import dev.trimtab.southbound.netconf.session.SshDialer;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Opens sessions to one device, each with the credentials as they are at that moment. Thread-safe. */
-record DeviceDialer(Supplier<SshDialer> ssh, CallHome callHome, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
+record DeviceDialer(
+        Supplier<SshDialer> ssh,
+        CallHome callHome,
+        ConnectionSettings settings,
+        CredentialSource source,
+        int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     NetconfSession open() throws IOException {
         NetconfSettings netconf = requireNonNull(settings.netconf());
@@ -26,7 +31,9 @@ record DeviceDialer(Supplier<SshDialer> ssh, CallHome callHome, ConnectionSettin
         for (String address : settings.addresses()) {
             try {
                 var session = new NetconfSession(
-                        settings.callsHome() ? callHome.open(settings, credentials()) : ssh.get().open(SshAddress.of(address, settings), settings, credentials()),
+                        settings.callsHome()
+                                ? callHome.open(settings, credentials())
+                                : ssh.get().open(SshAddress.of(address, settings), settings, credentials()),
                         netconf.offersBase11(),
                         settings.requestTimeout(),
                         replyBytesMax);
@@ -40,25 +47,28 @@ record DeviceDialer(Supplier<SshDialer> ssh, CallHome callHome, ConnectionSettin
     }
 
     /** Does not log in. */
-HostKey hostKey() throws IOException {
-String address = settings.addresses().getFirst();
-try {
-return settings.callsHome() ? callHome.hostKey(settings) : ssh.get().hostKey(SshAddress.of(address, settings), settings.connectTimeout());
-} catch (IOException e) {
-throw failure(address, e);
-}
-}
+    HostKey hostKey() throws IOException {
+        String address = settings.addresses().getFirst();
+        try {
+            return settings.callsHome()
+                    ? callHome.hostKey(settings)
+                    : ssh.get().hostKey(SshAddress.of(address, settings), settings.connectTimeout());
+        } catch (IOException e) {
+            throw failure(address, e);
+        }
+    }
 
-private IOException failure(String address, Exception cause) {
-return new IOException((settings.callsHome() ? address : SshAddress.of(address, settings)) + ": " + cause.getMessage(), cause);
-}
+    private IOException failure(String address, Exception cause) {
+        return new IOException(
+                (settings.callsHome() ? address : SshAddress.of(address, settings)) + ": " + cause.getMessage(), cause);
+    }
 
-/** Reports each call of a device that calls home, until the result is run. */
-Runnable watchCalls(Runnable onCall) {
-return settings.callsHome() ? callHome.claim(settings, this::credentials, onCall) : () -> {};
-}
+    /** Reports each call of a device that calls home, until the result is run. */
+    Runnable watchCalls(Runnable onCall) {
+        return settings.callsHome() ? callHome.claim(settings, this::credentials, onCall) : () -> {};
+    }
 
-/** Changes when the login does. */
+    /** Changes when the login does. */
     int loginVersion() {
         try {
             return Stream.of("username", "password", "ssh-privatekey")

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.netconf;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
@@ -17,6 +15,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +33,8 @@ final class NetconfConnection implements AutoCloseable {
     private final Leadership leadership;
     private final Runnable onSession;
     private final LostSession lost = new LostSession();
-private final Semaphore calls = new Semaphore(0);
-private final Runnable unwatchCalls;
+    private final Semaphore calls = new Semaphore(0);
+    private final Runnable unwatchCalls;
     private final Thread thread = Thread.ofVirtual().name("trimtab-netconf").unstarted(this::run);
     private volatile @Nullable Live live;
     private volatile @Nullable NetconfSession reader;
@@ -51,7 +51,7 @@ private final Runnable unwatchCalls;
         this.settings = settings;
         this.leadership = leadership;
         this.onSession = onSession;
-this.unwatchCalls = dialer.watchCalls(calls::release);
+        this.unwatchCalls = dialer.watchCalls(calls::release);
     }
 
     void start() {
@@ -101,8 +101,8 @@ this.unwatchCalls = dialer.watchCalls(calls::release);
                 boolean isLoginRefused = connect();
                 onSession.run();
                 if (calls.tryAcquire(RETRIES.beforeRedial(++failures).toMillis(), TimeUnit.MILLISECONDS)) {
-calls.drainPermits();
-}
+                    calls.drainPermits();
+                }
                 for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) {
                     Thread.sleep(Duration.ofSeconds(1));
                 }
@@ -177,7 +177,7 @@ calls.drainPermits();
     @Override
     public void close() {
         isClosed = true;
-unwatchCalls.run();
+        unwatchCalls.run();
         live().ifPresent(one -> one.session().close());
         thread.interrupt();
     }

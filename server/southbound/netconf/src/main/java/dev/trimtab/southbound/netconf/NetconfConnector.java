@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Speaks NETCONF to devices. Starts no thread before the first one. Thread-safe. */
 public final class NetconfConnector implements Connector, AutoCloseable {
     private final CredentialSource credentials;
-private final DeviceRoutes routes;
+    private final DeviceRoutes routes;
     private final int replyBytesMax;
     private final Leadership leadership;
     private final Function<TargetId, Optional<LoadedModel>> models;
@@ -34,12 +34,13 @@ private final DeviceRoutes routes;
 
     /** A connector; {@code models} gives the present model of a target. */
     public NetconfConnector(
-            CredentialSource credentials, DeviceRoutes routes,
+            CredentialSource credentials,
+            DeviceRoutes routes,
             int replyBytesMax,
             Leadership leadership,
             Function<TargetId, Optional<LoadedModel>> models) {
         this.credentials = credentials;
-this.routes = routes;
+        this.routes = routes;
         this.replyBytesMax = replyBytesMax;
         this.leadership = leadership;
         this.models = models;

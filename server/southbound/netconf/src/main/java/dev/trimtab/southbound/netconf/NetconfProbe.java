@@ -23,8 +23,8 @@ public record NetconfProbe(ConnectionSettings settings, CredentialSource credent
     /** Does not log in. */
     public HostKey hostKey() throws IOException {
         try (var ssh = new SshDialer(routes.proxies())) {
-return dialer(ssh).hostKey();
-}
+            return dialer(ssh).hostKey();
+        }
     }
 
     /** The device's capabilities, as a message for the operator. */
@@ -34,7 +34,8 @@ return dialer(ssh).hostKey();
             String offered = USED.stream().filter(session::has).collect(Collectors.joining(", "));
             return "The device answers in NETCONF " + (session.isBase11() ? "1.1" : "1.0")
                     + (offered.isEmpty() ? "" : ", and offers " + offered) + ". Its profile is "
-                    + session.profile().name() + (settings.callsHome() ? ". A changed password or key is tried only at its next call" : "");
+                    + session.profile().name()
+                    + (settings.callsHome() ? ". A changed password or key is tried only at its next call" : "");
         }
     }
 
@@ -49,6 +50,6 @@ return dialer(ssh).hostKey();
     }
 
     private DeviceDialer dialer(SshDialer ssh) {
-return new DeviceDialer(() -> ssh, routes.callHome(), settings, credentials, REPLY_BYTES_MAX);
+        return new DeviceDialer(() -> ssh, routes.callHome(), settings, credentials, REPLY_BYTES_MAX);
     }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.route;
 
-import java.util.Objects;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.core.port.alarm.Finding;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
@@ -56,7 +56,10 @@ interface Receiver {
             return answer.body();
         } catch (IOException e) {
             throw new DeliveryException(
-                    host + (e instanceof ConnectException ? " takes no connections" : " does not answer: " + Objects.requireNonNullElse(e.getMessage(), e)),
+                    host
+                            + (e instanceof ConnectException
+                                    ? " takes no connections"
+                                    : " does not answer: " + Objects.requireNonNullElse(e.getMessage(), e)),
                     Duration.ZERO);
         } catch (TimeoutException _) {
             throw new DeliveryException(host + " does not answer within " + TIMEOUT.toSeconds() + " s", Duration.ZERO);

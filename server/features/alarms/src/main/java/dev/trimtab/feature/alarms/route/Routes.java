@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.connections.proxy.OutboundProxy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import com.google.common.collect.Maps;
@@ -10,6 +9,7 @@ import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -76,14 +76,15 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     public Routes(
             Kernel kernel,
-            CredentialSource logins, OutboundProxy proxy,
+            CredentialSource logins,
+            OutboundProxy proxy,
             ChangeRequests requests,
             Workflows workflows,
             Supplier<Settings> settings) {
         this.waiting = () -> Approvals.waiting(requests, workflows);
         this.kernel = kernel;
         this.logins = logins;
-this.clients = new HttpClients(proxy);
+        this.clients = new HttpClients(proxy);
         this.settings = settings;
     }
 

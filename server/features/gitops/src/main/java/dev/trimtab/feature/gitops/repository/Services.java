@@ -1,9 +1,9 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.AdapterAccess;
@@ -36,7 +36,8 @@ public record Services(
         SealingKeys keys,
         RolloutProgress rollouts,
         UnrestoredTargets unrestored,
-        CredentialSource credentials, Proxies proxies,
+        CredentialSource credentials,
+        Proxies proxies,
         Path clones,
         InstantSource clock) {
     Observer observer() {

@@ -47,10 +47,11 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     }
 
     private static List<RulePattern> others(Dial dial) {
-return Stream.concat(Stream.ofNullable(dial.setting()), Stream.ofNullable(dial.prometheusFrom())).toList();
-}
+        return Stream.concat(Stream.ofNullable(dial.setting()), Stream.ofNullable(dial.prometheusFrom()))
+                .toList();
+    }
 
-private static void add(LabelledLeaf leaf, List<RulePattern> others, Map<String, Set<Path>> byModel) {
+    private static void add(LabelledLeaf leaf, List<RulePattern> others, Map<String, Set<Path>> byModel) {
         Stream.of(Stream.of(leaf.leaves()), leaf.labels().values().stream(), others.stream())
                 .flatMap(some -> some)
                 .forEach(pattern -> byModel.computeIfAbsent(leaf.model(), _ -> new HashSet<>())
@@ -84,7 +85,8 @@ private static void add(LabelledLeaf leaf, List<RulePattern> others, Map<String,
                 .forEach(scrape -> problem(
                                 scrape.leaf(),
                                 leaf -> !leaf.isSecret() && !leaf.isInSecretList(),
-                                "a leaf that is not secret", List.of())
+                                "a leaf that is not secret",
+                                List.of())
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
         return Verdict.ofSettings(violations);
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import java.util.Objects;
 import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -8,6 +7,7 @@ import dev.trimtab.instruments.metrics.Prometheus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Bindings(@Setting("prometheus") @Nullable Source source, List<Dial> dials, List<Scrape> scrapes) {
     /** For sites, if the server has no Prometheus of its own. */
-private static final Source DEFAULTS = new Source("", "", Duration.ofSeconds(10), Duration.ofSeconds(5));
+    private static final Source DEFAULTS = new Source("", "", Duration.ofSeconds(10), Duration.ofSeconds(5));
 
-Bindings {
+    Bindings {
         dials = dials.stream().sorted(Comparator.comparing(Dial::name)).toList();
     }
 
@@ -30,11 +30,15 @@ Bindings {
         }
     }
 
-    Duration interval() { return Objects.requireNonNullElse(source, DEFAULTS).interval(); }
+    Duration interval() {
+        return Objects.requireNonNullElse(source, DEFAULTS).interval();
+    }
 
-Duration timeout() { return Objects.requireNonNullElse(source, DEFAULTS).timeout(); }
+    Duration timeout() {
+        return Objects.requireNonNullElse(source, DEFAULTS).timeout();
+    }
 
-/** Null if no Prometheus is configured. */
+    /** Null if no Prometheus is configured. */
     Prometheus.@Nullable Server server() {
         return source == null ? null : new Prometheus.Server(source.url(), source.credentials(), source.timeout());
     }

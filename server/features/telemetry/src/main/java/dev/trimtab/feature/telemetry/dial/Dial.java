@@ -1,24 +1,24 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.model.Path;
-import java.util.stream.Stream;
-import dev.trimtab.engine.json.Visibility;
-import java.util.function.UnaryOperator;
-import dev.trimtab.core.read.VisibleTarget;
-import java.util.Collection;
-import dev.trimtab.core.feed.TargetView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.Setting;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.LeafValues;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.model.api.type.BooleanTypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
@@ -32,7 +32,8 @@ import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
 record Dial(
         @Setting(Setting.SELF) LabelledLeaf leaf,
         String query,
-        @Nullable RulePattern setting, @Nullable RulePattern prometheusFrom) {
+        @Nullable RulePattern setting,
+        @Nullable RulePattern prometheusFrom) {
     private static final String LABELS = "$labels";
 
     String name() {
@@ -40,31 +41,40 @@ record Dial(
     }
 
     /** The Prometheus of an instance; empty for the server's. */
-Optional<SitePrometheus> site(TargetView view, Path instance) {
-return prometheusFrom == null ? Optional.empty() : SitePrometheus.at(prometheusFrom.beside(instance), view);
-}
+    Optional<SitePrometheus> site(TargetView view, Path instance) {
+        return prometheusFrom == null ? Optional.empty() : SitePrometheus.at(prometheusFrom.beside(instance), view);
+    }
 
-/** The {@link #site} of each instance in a target. */
-Stream<Optional<SitePrometheus>> sites(TargetView view) {
-return leaf.in(view.model()).filter(Dial::canShow).stream().flatMap(_ -> leaf.instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT).stream()).map(one -> site(view, one.path()));
-}
+    /** The {@link #site} of each instance in a target. */
+    Stream<Optional<SitePrometheus>> sites(TargetView view) {
+        return leaf.in(view.model()).filter(Dial::canShow).stream()
+                .flatMap(_ -> leaf.instances(new VisibleTarget(view, Visibility.ALL), Path.ROOT).stream())
+                .map(one -> site(view, one.path()));
+    }
 
-/** The query for all instances at a site, or for null in all targets. */
-String queryForAll(@Nullable SitePrometheus site) {
-return query(leaf.labelNames(), _ -> "!=\"\"", site);
-}
+    /** The query for all instances at a site, or for null in all targets. */
+    String queryForAll(@Nullable SitePrometheus site) {
+        return query(leaf.labelNames(), _ -> "!=\"\"", site);
+    }
 
-/** The query for the instances with these labels. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
-String queryFor(Map<String, String> labels, @Nullable SitePrometheus site) {
-return query(labels.keySet(), name -> "=" + new TextNode(labels.get(name)), site);
-}
+    /** The query for the instances with these labels. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
+    String queryFor(Map<String, String> labels, @Nullable SitePrometheus site) {
+        return query(labels.keySet(), name -> "=" + new TextNode(labels.get(name)), site);
+    }
 
-/** A site's series may lack the target's label. */
-private String query(Collection<String> labels, UnaryOperator<String> matcher, @Nullable SitePrometheus site) {
-return query.replace(LABELS, labels.stream().map(name -> name + (site != null && name.equals(leaf.targetLabel()) ? "=~\"" + site.target() + "|\"" : matcher.apply(name))).collect(Collectors.joining(",")));
-}
+    /** A site's series may lack the target's label. */
+    private String query(Collection<String> labels, UnaryOperator<String> matcher, @Nullable SitePrometheus site) {
+        return query.replace(
+                LABELS,
+                labels.stream()
+                        .map(name -> name
+                                + (site != null && name.equals(leaf.targetLabel())
+                                        ? "=~\"" + site.target() + "|\""
+                                        : matcher.apply(name)))
+                        .collect(Collectors.joining(",")));
+    }
 
-/** Those labels of a series that tell instances apart. */
+    /** Those labels of a series that tell instances apart. */
     Map<String, String> identify(JsonNode series) {
         Map<String, String> labels = new HashMap<>();
         leaf.labelNames()

@@ -1,8 +1,5 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import java.util.SortedMap;
-import java.util.Optional;
-import java.util.TreeMap;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -12,8 +9,6 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -22,7 +17,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Dials without data. If Prometheus does not answer, that is one alarm of the server. Each target that is left without values has one
@@ -53,7 +51,7 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
         Bindings.Source source = bindings.source();
         Duration poll = source == null ? Duration.ZERO : source.interval();
         reader.sites().all().forEach((site, readings) -> checkSite(site, readings, bindings.interval(), findings));
-List<Dial> unavailable = new ArrayList<>();
+        List<Dial> unavailable = new ArrayList<>();
         for (Dial dial : bindings.dials()) {
             Reading reading = reader.of(dial);
             AlarmId id = NO_DATA.at(Resource.of(
@@ -80,30 +78,37 @@ List<Dial> unavailable = new ArrayList<>();
             }
         }
         if (!unavailable.isEmpty()) {
-            String text =
-                    (reader.sites().all().isEmpty() ? "No dial has data: " : "Only sites with their own Prometheus have data: ") + reader.of(unavailable.getFirst()).problem();
+            String text = (reader.sites().all().isEmpty()
+                            ? "No dial has data: "
+                            : "Only sites with their own Prometheus have data: ")
+                    + reader.of(unavailable.getFirst()).problem();
             raise(new Finding(PROMETHEUS, Severity.MINOR, text).after(poll), "", unavailable, findings);
         }
     }
 
     /** One alarm for each site's Prometheus, at its target. */
-private static void checkSite(SitePrometheus site, Map<Dial, Reading> readings, Duration poll, Findings findings) {
-AlarmId id = NO_DATA.at(Resource.of(site.target()), site.toString());
-SortedMap<String, Reading> lacking = new TreeMap<>();
-readings.forEach((dial, reading) -> {
-if (reading.status() != Dials.Status.OK || reading.samples().isEmpty()) { lacking.put(dial.name(), reading); }
-});
-if (lacking.values().stream().anyMatch(Reading::isUnread)) {
-findings.keep(id::equals);
-} else if (!lacking.isEmpty()) {
-String subject = "The Prometheus at " + site + " gives no data for " + String.join(", ", lacking.keySet());
-findings.raise(lacking.values().stream().map(Reading::problem).filter(problem -> !problem.isEmpty()).findFirst()
-.map(problem -> new Finding(id, Severity.MINOR, subject + ": " + problem).after(poll))
-.orElseGet(() -> new Finding(id, Severity.WARNING, subject).after(poll.multipliedBy(EMPTY_POLLS))));
-}
-}
+    private static void checkSite(SitePrometheus site, Map<Dial, Reading> readings, Duration poll, Findings findings) {
+        AlarmId id = NO_DATA.at(Resource.of(site.target()), site.toString());
+        SortedMap<String, Reading> lacking = new TreeMap<>();
+        readings.forEach((dial, reading) -> {
+            if (reading.status() != Dials.Status.OK || reading.samples().isEmpty()) {
+                lacking.put(dial.name(), reading);
+            }
+        });
+        if (lacking.values().stream().anyMatch(Reading::isUnread)) {
+            findings.keep(id::equals);
+        } else if (!lacking.isEmpty()) {
+            String subject = "The Prometheus at " + site + " gives no data for " + String.join(", ", lacking.keySet());
+            findings.raise(lacking.values().stream()
+                    .map(Reading::problem)
+                    .filter(problem -> !problem.isEmpty())
+                    .findFirst()
+                    .map(problem -> new Finding(id, Severity.MINOR, subject + ": " + problem).after(poll))
+                    .orElseGet(() -> new Finding(id, Severity.WARNING, subject).after(poll.multipliedBy(EMPTY_POLLS))));
+        }
+    }
 
-/** @param dial its name; empty for all */
+    /** @param dial its name; empty for all */
     private void raise(Finding cause, String dial, List<Dial> dials, Findings findings) {
         Set<AlarmId> effects = new HashSet<>();
         for (TargetId target : having(dials)) {
@@ -121,8 +126,7 @@ findings.raise(lacking.values().stream().map(Reading::problem).filter(problem ->
     /** The targets with an instance of one of these dials that the server's Prometheus measures. */
     private List<TargetId> having(List<Dial> dials) {
         return targets.all().stream()
-                .filter(view -> dials.stream()
-                        .flatMap(dial -> dial.sites(view)).anyMatch(Optional::isEmpty))
+                .filter(view -> dials.stream().flatMap(dial -> dial.sites(view)).anyMatch(Optional::isEmpty))
                 .map(view -> view.snapshot().target())
                 .toList();
     }

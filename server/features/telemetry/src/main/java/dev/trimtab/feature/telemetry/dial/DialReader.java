@@ -1,10 +1,5 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.HashSet;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -16,7 +11,6 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -25,12 +19,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** Polls Prometheus once for each dial, however many targets there are, and shows the values as state of the targets. See ADR 65. */
 final class DialReader implements Controller {
@@ -44,7 +43,7 @@ final class DialReader implements Controller {
     private final SystemSection<Bindings> section;
     private final Targets targets;
     private final DialQueries queries;
-private final SitePolls sites;
+    private final SitePolls sites;
     private final InstantSource clock;
     private final Map<TargetId, DialValues> shown = new HashMap<>();
     private volatile Map<Dial, Reading> readings = Map.of();
@@ -56,7 +55,7 @@ private final SitePolls sites;
         this.section = section;
         this.targets = targets;
         this.queries = queries;
-this.sites = new SitePolls(queries, clock);
+        this.sites = new SitePolls(queries, clock);
         this.clock = clock;
     }
 
@@ -75,22 +74,29 @@ this.sites = new SitePolls(queries, clock);
         return Thread.ofPlatform().daemon();
     }
 
-    SitePolls sites() { return sites; }
+    SitePolls sites() {
+        return sites;
+    }
 
-/** The reading of a site's Prometheus, or without one of the server's. */
-Reading of(Dial dial, Optional<SitePrometheus> site) {
-return site.map(one -> sites.of(dial, one)).orElseGet(() -> of(dial));
-}
+    /** The reading of a site's Prometheus, or without one of the server's. */
+    Reading of(Dial dial, Optional<SitePrometheus> site) {
+        return site.map(one -> sites.of(dial, one)).orElseGet(() -> of(dial));
+    }
 
-/** The reading of the server's Prometheus. If that has no problem, the oldest problem of a site. */
-Reading summary(Dial dial) {
-Reading central = of(dial);
-return dial.prometheusFrom() == null || !central.problem().isEmpty() ? central : sites.all().entrySet().stream()
-.flatMap(site -> Stream.ofNullable(site.getValue().get(dial)).filter(reading -> !reading.problem().isEmpty()).map(reading -> reading.naming(site.getKey())))
-.min(Comparator.comparing(Reading::since)).orElse(central);
-}
+    /** The reading of the server's Prometheus. If that has no problem, the oldest problem of a site. */
+    Reading summary(Dial dial) {
+        Reading central = of(dial);
+        return dial.prometheusFrom() == null || !central.problem().isEmpty()
+                ? central
+                : sites.all().entrySet().stream()
+                        .flatMap(site -> Stream.ofNullable(site.getValue().get(dial))
+                                .filter(reading -> !reading.problem().isEmpty())
+                                .map(reading -> reading.naming(site.getKey())))
+                        .min(Comparator.comparing(Reading::since))
+                        .orElse(central);
+    }
 
-Reading of(Dial dial) {
+    Reading of(Dial dial) {
         return readings.getOrDefault(dial, Reading.none(clock.instant()));
     }
 
@@ -126,8 +132,11 @@ Reading of(Dial dial) {
         Map<Dial, Reading> next = new ConcurrentHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             bindings.dials()
-                    .forEach(dial -> threads.execute(
-                            () -> next.put(dial, central.contains(dial) ? queries.read(of(dial), dial, bindings, null, now) : of(dial).skipped(now))));
+                    .forEach(dial -> threads.execute(() -> next.put(
+                            dial,
+                            central.contains(dial)
+                                    ? queries.read(of(dial), dial, bindings, null, now)
+                                    : of(dial).skipped(now))));
         }
         readings = next;
         polled = bindings;
@@ -135,21 +144,27 @@ Reading of(Dial dial) {
     }
 
     /** Returns the dials that need the server's Prometheus. */
-private Set<Dial> startSites(Bindings bindings) {
-Set<Dial> central = new HashSet<>();
-Map<SitePrometheus, List<Dial>> bySite = new HashMap<>();
-for (Dial dial : bindings.dials()) {
-if (dial.prometheusFrom() == null) {
-central.add(dial);
-} else {
-targets.ofModel(dial.leaf().model()).stream().flatMap(dial::sites).distinct().forEach(site -> site.ifPresentOrElse(one -> bySite.computeIfAbsent(one, _ -> new ArrayList<>()).add(dial), () -> central.add(dial)));
-}
-}
-sites.start(bySite, bindings);
-return central;
-}
+    private Set<Dial> startSites(Bindings bindings) {
+        Set<Dial> central = new HashSet<>();
+        Map<SitePrometheus, List<Dial>> bySite = new HashMap<>();
+        for (Dial dial : bindings.dials()) {
+            if (dial.prometheusFrom() == null) {
+                central.add(dial);
+            } else {
+                targets.ofModel(dial.leaf().model()).stream()
+                        .flatMap(dial::sites)
+                        .distinct()
+                        .forEach(site -> site.ifPresentOrElse(
+                                one -> bySite.computeIfAbsent(one, _ -> new ArrayList<>())
+                                        .add(dial),
+                                () -> central.add(dial)));
+            }
+        }
+        sites.start(bySite, bindings);
+        return central;
+    }
 
-private void show(boolean hasNews) {
+    private void show(boolean hasNews) {
         for (TargetId target : List.copyOf(shown.keySet())) {
             LoadedModel model = requireNonNull(shown.get(target)).model();
             if (targets.find(target).filter(view -> view.model().equals(model)).isEmpty()) {

@@ -45,8 +45,10 @@ record DialValues(LoadedModel model, long transaction, Map<Dial, Map<Path, Objec
 
     private void add(Dial dial, SchemaNode leaf, Reading central, SitePolls sites, VisibleTarget target) {
         for (LabelledLeaf.Labelled instance : dial.leaf().instances(target, Path.ROOT)) {
-            Reading reading = dial.site(target.view(), instance.path()).map(site -> sites.of(dial, site)).orElse(central);
-Double sample = reading.samples().get(instance.labels());
+            Reading reading = dial.site(target.view(), instance.path())
+                    .map(site -> sites.of(dial, site))
+                    .orElse(central);
+            Double sample = reading.samples().get(instance.labels());
             if (sample != null && reading.status() == Dials.Status.OK) {
                 Dial.value(leaf, sample)
                         .ifPresentOrElse(
@@ -62,7 +64,8 @@ Double sample = reading.samples().get(instance.labels());
     }
 
     /** As a tree of state; null if there are none. */
-    @Nullable DataTreeSnapshot tree() {
+    @Nullable
+    DataTreeSnapshot tree() {
         if (values.isEmpty()) {
             return null;
         }

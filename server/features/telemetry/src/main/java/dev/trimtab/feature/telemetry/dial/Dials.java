@@ -1,6 +1,5 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -101,7 +100,8 @@ public final class Dials implements AutoCloseable {
     /** By the names of the dials. */
     public Map<String, Status> statuses() {
         return section.in(targets).dials().stream()
-                .collect(Collectors.toMap(Dial::name, dial -> reader.summary(dial).status()));
+                .collect(Collectors.toMap(
+                        Dial::name, dial -> reader.summary(dial).status()));
     }
 
     private Stream<Dial> of(VisibleTarget target) {
@@ -140,15 +140,21 @@ public final class Dials implements AutoCloseable {
     private Measurement measurement(Dial dial, VisibleTarget target, LabelledLeaf.Labelled instance) {
         SchemaNode leaf = dial.leaf().in(target.model()).orElseThrow();
         Optional<SitePrometheus> site = dial.site(target.view(), instance.path());
-Reading reading = reader.of(dial, site);
-boolean showsProblem = site.isPresent() && reading.status() == Status.UNAVAILABLE && target.visibility().visible(Objects.requireNonNull(dial.prometheusFrom()).beside(instance.path()).path());
+        Reading reading = reader.of(dial, site);
+        boolean showsProblem = site.isPresent()
+                && reading.status() == Status.UNAVAILABLE
+                && target.visibility()
+                        .visible(Objects.requireNonNull(dial.prometheusFrom())
+                                .beside(instance.path())
+                                .path());
         return new Measurement(
                 dial.name(),
                 instance.path(),
                 leaf,
                 reading.status(instance.labels()),
                 reading.ambiguous().contains(instance.labels())
-                        ? "Prometheus has several series for this instance" : showsProblem ? reading.problem() : "",
+                        ? "Prometheus has several series for this instance"
+                        : showsProblem ? reading.problem() : "",
                 Optional.ofNullable(reading.samples().get(instance.labels()))
                         .flatMap(sample -> Dial.value(leaf, sample))
                         .map(leaf.type()::canonical)
@@ -171,7 +177,9 @@ boolean showsProblem = site.isPresent() && reading.status() == Status.UNAVAILABL
         for (Dial dial : of(target).toList()) {
             Map<Optional<SitePrometheus>, Set<Map<String, String>>> labels = instances(dial, target, leaf)
                     .filter(one -> new RulePattern(leaf).matches(one.path()))
-                    .collect(Collectors.groupingBy(one -> dial.site(target.view(), one.path()), Collectors.mapping(LabelledLeaf.Labelled::labels, Collectors.toSet())));
+                    .collect(Collectors.groupingBy(
+                            one -> dial.site(target.view(), one.path()),
+                            Collectors.mapping(LabelledLeaf.Labelled::labels, Collectors.toSet())));
             if (!labels.isEmpty()) {
                 return history(dial, labels, span);
             }
@@ -180,10 +188,12 @@ boolean showsProblem = site.isPresent() && reading.status() == Status.UNAVAILABL
     }
 
     /** A lost site is not asked: it would use up the queries that others need. */
-private List<Point> history(Dial dial, Map<Optional<SitePrometheus>, Set<Map<String, String>>> bySite, Duration span) {
-if (bySite.keySet().stream().anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
-throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
-}
+    private List<Point> history(
+            Dial dial, Map<Optional<SitePrometheus>, Set<Map<String, String>>> bySite, Duration span) {
+        if (bySite.keySet().stream()
+                .anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
+            throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
+        }
         if (!histories.tryAcquire()) {
             throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
         }
@@ -191,13 +201,13 @@ throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asE
             Instant now = clock.instant();
             Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
             var range = new DialQueries.Range(now.minus(span), now, step);
-Map<Instant, Double> sums = new TreeMap<>();
-for (var site : bySite.entrySet()) {
-queries.history(dial, section.in(targets), site.getKey().orElse(null), site.getValue(), range)
-                    .forEach(pair -> Reading.number(pair)
-                            .ifPresent(value -> sums.merge(
-                                    Instant.ofEpochSecond(pair.path(0).asLong()), value, Double::sum)));
-}
+            Map<Instant, Double> sums = new TreeMap<>();
+            for (var site : bySite.entrySet()) {
+                queries.history(dial, section.in(targets), site.getKey().orElse(null), site.getValue(), range)
+                        .forEach(pair -> Reading.number(pair)
+                                .ifPresent(value -> sums.merge(
+                                        Instant.ofEpochSecond(pair.path(0).asLong()), value, Double::sum)));
+            }
             return sums.entrySet().stream()
                     .map(sum -> new Point(sum.getKey(), sum.getValue()))
                     .toList();
@@ -248,9 +258,17 @@ queries.history(dial, section.in(targets), site.getKey().orElse(null), site.getV
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no such dial").asException());
-        SitePrometheus site = dial.prometheusFrom() == null ? null : targets.ofModel(dial.leaf().model()).stream().flatMap(dial::sites).flatMap(Optional::stream).findFirst().orElse(null);
-boolean isAccepted = site == null ? Objects.equals(tried.server(), section.in(targets).server()) : reader.sites().all().containsKey(site);
-if (!mayChangeSource && !isAccepted) {
+        SitePrometheus site = dial.prometheusFrom() == null
+                ? null
+                : targets.ofModel(dial.leaf().model()).stream()
+                        .flatMap(dial::sites)
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElse(null);
+        boolean isAccepted = site == null
+                ? Objects.equals(tried.server(), section.in(targets).server())
+                : reader.sites().all().containsKey(site);
+        if (!mayChangeSource && !isAccepted) {
             return new Sample(
                     dial.queryForAll(site), 0, Map.of(), "this Prometheus is not asked before others have accepted it");
         }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What Prometheus said of one dial.
@@ -41,21 +40,21 @@ record Reading(
     }
 
     /** The one that follows this, if there is no result. */
-Reading failed(Dials.Status next, String why, Instant now) {
-return new Reading(next, next == status ? since : now, why, samples, ambiguous, time);
-}
+    Reading failed(Dials.Status next, String why, Instant now) {
+        return new Reading(next, next == status ? since : now, why, samples, ambiguous, time);
+    }
 
-/** The one that follows this, if no instance needs the query. */
-Reading skipped(Instant now) {
-return new Reading(Dials.Status.OK, status == Dials.Status.OK ? since : now, "", Map.of(), Set.of(), now);
-}
+    /** The one that follows this, if no instance needs the query. */
+    Reading skipped(Instant now) {
+        return new Reading(Dials.Status.OK, status == Dials.Status.OK ? since : now, "", Map.of(), Set.of(), now);
+    }
 
-/** The same, with the site in its problem. */
-Reading naming(SitePrometheus site) {
-return new Reading(status, since, site.target() + ", " + site + ": " + problem, samples, ambiguous, time);
-}
+    /** The same, with the site in its problem. */
+    Reading naming(SitePrometheus site) {
+        return new Reading(status, since, site.target() + ", " + site + ": " + problem, samples, ambiguous, time);
+    }
 
-/** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
+    /** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
     Dials.Status status(Map<String, String> labels) {
         return status == Dials.Status.OK && ambiguous.contains(labels) ? Dials.Status.FAILED : status;
     }

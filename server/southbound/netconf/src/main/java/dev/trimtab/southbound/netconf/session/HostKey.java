@@ -13,8 +13,6 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
 public record HostKey(String type, String fingerprint, String line) {
     static HostKey of(String host, PublicKey key) {
         return new HostKey(
-                KeyUtils.getKeyType(key),
-                KeyUtils.getFingerPrint(key),
-                host + " " + PublicKeyEntry.toString(key));
+                KeyUtils.getKeyType(key), KeyUtils.getFingerPrint(key), host + " " + PublicKeyEntry.toString(key));
     }
 }

@@ -1,12 +1,12 @@
 package dev.trimtab.southbound.netconf.session;
 
-import java.util.function.Predicate;
 import dev.trimtab.connections.Credentials;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.sshd.client.config.hosts.KnownHostEntry;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
@@ -14,20 +14,20 @@ import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 /** The keys that the file {@code known_hosts} of some credentials pins for one host. */
 record KnownHosts(List<PublicKey> keys) {
     static KnownHosts of(Credentials credentials, SshAddress address) {
-return of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
-}
+        return of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
+    }
 
-/** For a device that calls home, whose address proves nothing. */
-static KnownHosts ofAnyHost(Credentials credentials) {
-return of(credentials, _ -> true);
-}
+    /** For a device that calls home, whose address proves nothing. */
+    static KnownHosts ofAnyHost(Credentials credentials) {
+        return of(credentials, _ -> true);
+    }
 
-/** The parser takes no {@code @} in a host's name. */
-private static String parsable(String text) {
-return text.replaceAll("(via-[a-z0-9.-]+)@", "$1_");
-}
+    /** The parser takes no {@code @} in a host's name. */
+    private static String parsable(String text) {
+        return text.replaceAll("(via-[a-z0-9.-]+)@", "$1_");
+    }
 
-private static KnownHosts of(Credentials credentials, Predicate<KnownHostEntry> isOfHost) {
+    private static KnownHosts of(Credentials credentials, Predicate<KnownHostEntry> isOfHost) {
         List<PublicKey> pinned = new ArrayList<>();
         List<PublicKey> revoked = new ArrayList<>();
         try {

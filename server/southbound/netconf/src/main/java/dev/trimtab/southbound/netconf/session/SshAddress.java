@@ -1,27 +1,38 @@
 package dev.trimtab.southbound.netconf.session;
 
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.target.ConnectionSettings;
 import org.jspecify.annotations.Nullable;
-import dev.trimtab.connections.proxy.ProxiedUri;
+
 /**
  * The place of an SSH server.
  *
  * @param proxy the name of the proxy that it is behind; null for none
  */
 public record SshAddress(String host, int port, @Nullable String proxy) {
-public static SshAddress of(String host, ConnectionSettings settings) {
-return new SshAddress(host, settings.port(), settings.proxy());
-}
+    public static SshAddress of(String host, ConnectionSettings settings) {
+        return new SshAddress(host, settings.port(), settings.proxy());
+    }
 
-/** Differs between two sites with the same address. */
-String name() { return via() + host; }
+    /** Differs between two sites with the same address. */
+    String name() {
+        return via() + host;
+    }
 
-String inKnownHosts() { return port == 22 ? name() : "[" + name() + "]:" + port; }
+    String inKnownHosts() {
+        return port == 22 ? name() : "[" + name() + "]:" + port;
+    }
 
-String onCommandLine() { return via() + (host.contains(":") ? "[" + host + "]" : host) + ":" + port; }
+    String onCommandLine() {
+        return via() + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
 
-private String via() { return proxy == null ? "" : ProxiedUri.prefix(proxy); }
+    private String via() {
+        return proxy == null ? "" : ProxiedUri.prefix(proxy);
+    }
 
-@Override
-public String toString() { return name() + ", port " + port; }
+    @Override
+    public String toString() {
+        return name() + ", port " + port;
+    }
 }

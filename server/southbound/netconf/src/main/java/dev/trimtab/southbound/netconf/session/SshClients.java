@@ -1,42 +1,46 @@
 package dev.trimtab.southbound.netconf.session;
 
 import static java.util.Objects.requireNonNull;
-import org.apache.sshd.common.util.security.SecurityUtils;
-import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
-import java.security.KeyPair;
+
+import dev.trimtab.connections.Credentials;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.sshd.core.CoreModuleProperties;
-import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.client.ClientBuilder;
+import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.channel.ChannelSubsystem;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
-import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.NamedResource;
-import org.apache.sshd.client.ClientBuilder;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import org.apache.sshd.common.session.Session;
-import java.io.ByteArrayInputStream;
+import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.SshException;
-import dev.trimtab.connections.Credentials;
-import java.io.IOException;
-import org.apache.sshd.client.SshClient;
-import java.util.concurrent.CompletableFuture;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
+import org.apache.sshd.common.session.Session;
+import org.apache.sshd.common.util.security.SecurityUtils;
+import org.apache.sshd.core.CoreModuleProperties;
+
 /** The SSH setup and login, which are the same whichever side opens the connection. */
 final class SshClients {
-private static final String KEY = "ssh-privatekey";
-    
-/** A connection keeps a buffer of up to this size. */
+    private static final String KEY = "ssh-privatekey";
+
+    /** A connection keeps a buffer of up to this size. */
     private static final long WINDOW_BYTES = 64 << 10;
 
     private SshClients() {}
 
-/** A client that is not started, and has no key verifier yet. It takes no host certificates. */
-static SshClient create() {
-SshClient client = SshClient.setUpDefaultClient();
-client.setSignatureFactories(client.getSignatureFactories().stream().filter(algorithm -> !algorithm.getName().contains("-cert-")).toList());
-client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+    /** A client that is not started, and has no key verifier yet. It takes no host certificates. */
+    static SshClient create() {
+        SshClient client = SshClient.setUpDefaultClient();
+        client.setSignatureFactories(client.getSignatureFactories().stream()
+                .filter(algorithm -> !algorithm.getName().contains("-cert-"))
+                .toList());
+        client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         CoreModuleProperties.NIO_WORKERS.set(client, 2);
         CoreModuleProperties.TCP_NODELAY.set(client, true);
@@ -46,9 +50,9 @@ client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         CoreModuleProperties.PASSWORD_PROMPTS.set(client, 1);
         CoreModuleProperties.PREFERRED_AUTHS.set(client, "publickey,password,keyboard-interactive");
         return client;
-}
+    }
 
-@SuppressWarnings("deprecation") // only where the operator allows it, and as the last choice
+    @SuppressWarnings("deprecation") // only where the operator allows it, and as the last choice
     static void addSha1(Session session) {
         session.setKeyExchangeFactories(Stream.concat(
                         session.getKeyExchangeFactories().stream(),
@@ -88,18 +92,18 @@ client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
     }
 
     /** Opens a channel. Closing it leaves the connection open. */
-static Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
-ChannelSubsystem channel = session.createSubsystemChannel(name);
+    static Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
+        ChannelSubsystem channel = session.createSubsystemChannel(name);
         channel.setErr(OutputStream.nullOutputStream());
         try {
             channel.open().verify(timeout);
         } catch (IOException e) {
             channel.close(false);
-throw new IOException("it accepts the login, but does not start NETCONF", e);
+            throw new IOException("it accepts the login, but does not start NETCONF", e);
         }
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
         var _ = closed.thenRun(() -> Thread.startVirtualThread(() -> channel.close(false)));
-return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
-}
+        return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
+    }
 }

@@ -1,19 +1,15 @@
 package dev.trimtab.southbound.netconf.session;
 
-import dev.trimtab.connections.proxy.Proxies;
-import java.net.InetSocketAddress;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.NetconfSettings;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Comparator;
@@ -25,24 +21,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
-import org.apache.sshd.client.ClientBuilder;
 import org.apache.sshd.client.SshClient;
-import org.apache.sshd.client.channel.ChannelSubsystem;
-import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.client.session.ClientSession.ClientSessionEvent;
 import org.apache.sshd.common.AttributeRepository;
-import org.apache.sshd.common.NamedResource;
-import org.apache.sshd.common.SshConstants;
-import org.apache.sshd.common.SshException;
 import org.apache.sshd.common.future.CancelOption;
-import org.apache.sshd.common.kex.BuiltinDHFactories;
-import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
-import org.apache.sshd.common.util.security.SecurityUtils;
-import org.apache.sshd.core.CoreModuleProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +38,7 @@ public final class SshDialer implements AutoCloseable {
     private static final AttributeRepository.AttributeKey<Contact> CONTACT = new AttributeRepository.AttributeKey<>();
 
     private final SshClient client = SshClients.create();
-private final Proxies proxies;
+    private final Proxies proxies;
     private final Set<Transport> open = ConcurrentHashMap.newKeySet();
 
     /** What one connection accepts, and the key that the device presented. */
@@ -68,7 +53,7 @@ private final Proxies proxies;
     }
 
     public SshDialer(Proxies proxies) {
-this.proxies = proxies;
+        this.proxies = proxies;
         client.setServerKeyVerifier((session, _, key) -> {
             Contact.of(session).shown().set(key);
             return Contact.of(session).pinned().has(key);
@@ -89,7 +74,6 @@ this.proxies = proxies;
     private static void preferPinned(Session session) {
         KnownHosts pinned = Contact.of(session).pinned();
         session.setSignatureFactories(session.getSignatureFactories().stream()
-                
                 .sorted(Comparator.comparing(algorithm -> !pinned.signsWith(algorithm.getName())))
                 .toList());
     }
@@ -137,10 +121,16 @@ this.proxies = proxies;
     private ClientSession connect(String user, SshAddress address, Duration timeout, Contact contact)
             throws IOException {
         String proxy = address.proxy();
-InetSocketAddress entrance = proxy == null ? InetSocketAddress.createUnresolved(address.host(), address.port()) : proxies.bridge(proxy).forward(address.host(), address.port(), timeout);
-ClientSession session;
+        InetSocketAddress entrance = proxy == null
+                ? InetSocketAddress.createUnresolved(address.host(), address.port())
+                : proxies.bridge(proxy).forward(address.host(), address.port(), timeout);
+        ClientSession session;
         try {
-            session = client.connect(user, entrance.getHostString(), entrance.getPort(), AttributeRepository.ofKeyValuePair(CONTACT, contact))
+            session = client.connect(
+                            user,
+                            entrance.getHostString(),
+                            entrance.getPort(),
+                            AttributeRepository.ofKeyValuePair(CONTACT, contact))
                     .verify(timeout, CancelOption.CANCEL_ON_TIMEOUT, CancelOption.CANCEL_ON_INTERRUPT)
                     .getSession();
         } catch (IOException | UnresolvedAddressException e) {
