@@ -77,7 +77,7 @@ public final class OutboundProxy implements AutoCloseable {
         return URI.create(url.getProtocol() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
     }
 
-    /** The variables for another program, which so never sees the login. */
+    /** The variables for another program. They do not have the login. */
     public Map<String, String> environment() throws ProxyException {
         if (settings == null) {
             return Map.of();

@@ -36,7 +36,7 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a NETCONF device for its host key or its YANG, for an administrator: {@code POST /api/v1/netconf/host-key} and {@code /model}. Only
+ * Lists unknown callers, and asks a NETCONF device for its host key or its YANG: {@code /api/v1/netconf}, for administrators. It asks only
  * where a target connects already, or where the caller could add one alone. See ADR 106.
  */
 final class NetconfResource {

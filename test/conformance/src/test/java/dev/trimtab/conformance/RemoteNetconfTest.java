@@ -212,7 +212,7 @@ class RemoteNetconfTest {
     }
 
     private static String test(String target) {
-        return send("POST", "/api/v1/targets/" + target + "/connection-test?protocol=netconf", "");
+        return send("POST", "/api/v1/targets/" + target + "/connection-test?protocol=netconf", "{'operations':[]}");
     }
 
     private static void setName(String model, String target, String name) {

@@ -201,10 +201,11 @@ final class ChartsAsTheyAreTest {
             adapter.replace(
                     "/",
                     ExampleDeployment.hello(
-                            "'repository':'http://outside.invalid'",
-                            "",
-                            "'trimtab-lifecycle:cluster':[{'name':'outbound','api-server':'" + kubernetes.url()
-                                    + "','credentials':'lab'}]"));
+                                    "'repository':'http://outside.invalid'",
+                                    "",
+                                    "'trimtab-lifecycle:cluster':[{'name':'outbound','api-server':'" + kubernetes.url()
+                                            + "','credentials':'lab'}]")
+                            .replace("'apps'", "'outbound'"));
 
             adapter.expectOn("outbound", "health=ready");
             assertThat(proxy.asked()).containsExactly("outside.invalid:80");

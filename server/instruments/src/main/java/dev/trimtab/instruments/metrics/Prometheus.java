@@ -17,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +107,9 @@ public final class Prometheus implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new QueryException(false, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            String reason = e instanceof ConnectException ? "it takes no connections" : e.toString();
+            String reason = e instanceof ConnectException
+                    ? "it takes no connections"
+                    : Objects.requireNonNullElse(e.getMessage(), e.toString());
             throw new QueryException(false, "Prometheus does not answer: " + reason, e);
         } catch (TimeoutException e) {
             throw new QueryException(

@@ -11,6 +11,11 @@ public record AlarmType(String name, String advice) {
     /** Of a target as a whole; the qualifier is the backend's name, or that of a system behind it. */
     public static final AlarmType BACKEND_UNREACHABLE =
             new AlarmType("backend-unreachable", "Check that the backend runs, and its address and credentials.");
+    /** Of a proxy's entry in {@code system}. */
+    public static final AlarmType PROXY_DOWN = new AlarmType(
+            "proxy-down",
+            "Check the site's link and its tunnel. Changes for the systems beneath wait, and arrive when it is back.");
+
     /** As {@link #BACKEND_UNREACHABLE}. */
     public static final AlarmType BACKEND_REFUSED = new AlarmType(
             "backend-refused", "Correct what the alarm names: the change, the login, or the target's adapter-access.");

@@ -108,7 +108,7 @@ public final class BackendAlarms implements AlarmSource {
     public List<AlarmType> types() {
         return List.of(
                 AlarmType.BACKEND_UNREACHABLE,
-                ProxyAlarms.DOWN,
+                AlarmType.PROXY_DOWN,
                 AlarmType.BACKEND_REFUSED,
                 DRIFTED,
                 NOT_VERIFIED,

@@ -23,9 +23,6 @@ import java.util.Set;
  * @param errors why each proxy is down, by its name; empty for one that is up. One that has not been checked yet is absent
  */
 public record ProxyAlarms(Map<String, String> errors) {
-    static final AlarmType DOWN = new AlarmType(
-            "proxy-down",
-            "Check the site's link and its tunnel. Changes for the systems beneath wait, and arrive when it is back.");
 
     /** Time for the health check to notice a lost proxy, and for the systems to be tried again when it is back. */
     public static final Duration SETTLING = Duration.ofMinutes(1);
@@ -56,7 +53,7 @@ public record ProxyAlarms(Map<String, String> errors) {
     }
 
     public static AlarmId id(String proxy) {
-        return DOWN.at(Resource.of(TargetId.SYSTEM, ProxyList.path(proxy)));
+        return AlarmType.PROXY_DOWN.at(Resource.of(TargetId.SYSTEM, ProxyList.path(proxy)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -12,6 +13,7 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.proxy.ProxyList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -89,6 +91,10 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
     /** One alarm for each site's Prometheus, at its target. */
     private static void checkSite(SitePrometheus site, Map<Dial, Reading> readings, Duration poll, Findings findings) {
         AlarmId id = NO_DATA.at(Resource.of(site.target()), site.toString());
+        site.address()
+                .flatMap(ProxiedUri::proxy)
+                .ifPresent(proxy -> findings.explain(
+                        AlarmType.PROXY_DOWN.at(Resource.of(TargetId.SYSTEM, ProxyList.path(proxy))), id));
         SortedMap<String, Reading> lacking = new TreeMap<>();
         readings.forEach((dial, reading) -> {
             if (reading.status() != Dials.Status.OK || reading.samples().isEmpty()) {
