@@ -1,5 +1,6 @@
 package dev.trimtab.connections.proxy;
 
+import java.util.function.Supplier;
 import dev.trimtab.connections.CredentialFile;
 import java.net.Proxy;
 import java.net.URI;
@@ -20,15 +21,15 @@ public final class OutboundProxy implements AutoCloseable {
     private final @Nullable Settings settings;
     private final Proxies proxies;
 
-    /** The proxy and its exceptions; {@code login} is a file with {@code USER:PASSWORD}, which is read for each connection. */
-    public record Settings(URI url, Optional<Path> login, NoProxy exceptions) {
+    /** The proxy and its exceptions; {@code login} gives {@code USER:PASSWORD}, and is asked for each connection. */
+    public record Settings(URI url, Optional<Supplier<String>> login, NoProxy exceptions) {
         /**
          * The proxy with its present login.
          *
          * @throws IllegalArgumentException if the URL or the login is wrong
          */
         public ProxyServer server() {
-            String[] parts = login.map(file -> CredentialFile.read(file).line())
+            String[] parts = login.map(Supplier::get)
                     .orElse(":")
                     .split(":", 2);
             if (parts.length != 2) {

@@ -1,5 +1,6 @@
 package dev.trimtab.app.start;
 
+import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.proxy.NoProxy;
 import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.runtime.StartException;
@@ -31,7 +32,7 @@ final class ProxyOptions {
             throw new StartException("setting outbound-proxy must be http://HOST:PORT or socks5://HOST:PORT");
         }
         NoProxy noProxy = checked("outbound-no-proxy", () -> new NoProxy(Objects.requireNonNullElse(exceptions, "")));
-        var proxy = new OutboundProxy.Settings(checked("outbound-proxy", () -> URI.create(url)), login, noProxy);
+        var proxy = new OutboundProxy.Settings(checked("outbound-proxy", () -> URI.create(url)), login.<Supplier<String>>map(file -> () -> CredentialFile.read(file).line()), noProxy);
         var _ = checked("outbound-proxy", proxy::server);
         return Optional.of(proxy);
     }
