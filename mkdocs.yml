@@ -57,6 +57,7 @@ nav:
       - Manage devices and clusters:
           - how-to/connect-a-device.md
           - how-to/connect-a-netconf-device.md
+          - how-to/reach-remote-sites.md
           - how-to/observe-devices.md
           - how-to/operate-many-devices.md
           - how-to/deploy-helm-charts.md

@@ -1,28 +1,27 @@
 #!/usr/bin/env bash
 # Runs the tunnel of deploy/tunnel, both ends, until it gets a signal. Install OpenSSH with: test/tools/install.sh netconfd
 #
-#   test/tools/ssh-site.sh FOLDER PORT ADDRESS
+#   test/tools/ssh-site.sh /FOLDER PORT ADDRESS
 #
 # The hub has a SOCKS5 proxy at 127.0.0.1:PORT. At the site, the names "localhost" and "kubernetes" are ADDRESS, such as 127.0.0.2.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 root=$(realpath "${TRIMTAB_TOOLS:-$home/.tools}/netconfd")
-mkdir -p "$1"/{ssh,trimtab-tunnel}
-cd "$1"
+export DESTDIR=$1 PATH=$PATH:$root/usr/bin
+mkdir -p "$1/etc/ssh"
+cd "$1/etc"
 
-for key in ssh/host-key trimtab-tunnel/key; do
-    [ -e "$key" ] || "$root/usr/bin/ssh-keygen" -q -t ed25519 -N '' -C '' -f "$key"
-done
+[ -e ssh/host-key ] || ssh-keygen -q -t ed25519 -N '' -f ssh/host-key
+"$home/deploy/tunnel/setup.sh" site hub "$2" "$(< ssh/host-key.pub)"
+"$home/deploy/tunnel/setup.sh" hub "$2" "$(< trimtab-tunnel/key.pub)"
 echo 'tunnel:*:1000:1000::/tmp:/bin/false' > passwd
 echo "$3 localhost kubernetes" > hosts
 echo 'hosts: files' > nsswitch.conf
-echo "hub $(< ssh/host-key.pub)" > trimtab-tunnel/known_hosts
-echo "permitlisten=\"127.0.0.1:$2\" $(< trimtab-tunnel/key.pub)" > ssh/tunnel_keys
-printf 'HostKey /etc/ssh/host-key\nStrictModes no\n' | cat - "$home/deploy/tunnel/sshd.conf" > ssh/sshd_config
+printf 'Include /etc/ssh/sshd_config.d/*.conf\nHostKey /etc/ssh/host-key\nStrictModes no\n' > ssh/sshd_config
 arguments=$(sed -n '/^ExecStart=/,/[^\\]$/{s|^ExecStart=/usr/bin/ssh||;p;}' "$home/deploy/tunnel/trimtab-tunnel.service")
 
 exec "$root/bubblewrap/bin/bwrap" --unshare-user --uid 1000 --gid 1000 --unshare-pid --die-with-parent \
     --ro-bind /usr /usr --ro-bind /bin /bin --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --dev /dev --proc /proc --tmpfs /tmp \
     --ro-bind "$root" /run/root --ro-bind "$PWD" /etc --chdir /tmp --clearenv /usr/bin/env SHELL=/bin/sh \
-    "LD_LIBRARY_PATH=/run/root/usr/lib/$(uname -m)-linux-gnu" CREDENTIALS_DIRECTORY=/etc/trimtab-tunnel HUB=hub HUB_PORT=22 PERMIT=any "LISTEN=127.0.0.1:$2" \
-    /bin/sh -c "exec /run/root/usr/bin/ssh -o 'ProxyCommand=/run/root/usr/sbin/sshd -i -e' $arguments"
+    "LD_LIBRARY_PATH=/run/root/usr/lib/$(uname -m)-linux-gnu" CREDENTIALS_DIRECTORY=/etc/trimtab-tunnel \
+    /bin/sh -c ". /etc/trimtab-tunnel/settings; exec /run/root/usr/bin/ssh -o 'ProxyCommand=/run/root/usr/sbin/sshd -i -e' $arguments"

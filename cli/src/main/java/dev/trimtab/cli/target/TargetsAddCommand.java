@@ -39,6 +39,7 @@ final class TargetsAddCommand {
         named.put("model", () -> model.get().map(text -> text.replace("/", ",version=")));
         named.put("version", add.optionOf("--version VERSION", "its version, if the server has several", String.class));
         named.put("credentials", add.optionOf("--credentials NAME", "the credentials of new targets", String.class));
+        named.put("proxy", add.optionOf("--proxy NAME", "the proxy that they are behind", String.class));
         named.put("protocol", add.optionOf("--protocol TEXT", "gnmi or netconf", String.class));
         named.put("port", add.optionOf("--port PORT", "the port of new targets", String.class));
         named.put("profile", add.optionOf("--profile NAME", "their device profile, such as sr-linux", String.class));

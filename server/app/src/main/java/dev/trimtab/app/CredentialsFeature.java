@@ -11,6 +11,7 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.proxy.ProxyRightsCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,8 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) im
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(new CredentialValidation(folders, kernel.authorizer()));
+        return List.of(
+                new CredentialValidation(folders, kernel.authorizer()), new ProxyRightsCheck(kernel.authorizer()));
     }
 
     @Override

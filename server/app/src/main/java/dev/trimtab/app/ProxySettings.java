@@ -5,14 +5,14 @@ import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.connections.proxy.ProxyException;
 import dev.trimtab.connections.proxy.ProxyServer;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.southbound.proxy.ProxyList;
 import java.net.URI;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** The proxies of {@code /system/proxies}, with their logins. */
+/** The proxies of {@code /system/proxies}, with their logins. A login travels unencrypted, so its files have names of their own: no device's password can be sent to a proxy. */
 record ProxySettings(Supplier<ProxyList> list, CredentialSource credentials) implements Proxies.Source {
     static ProxySettings committed(Targets targets, CredentialSource credentials) {
         var section = ProxyList.section(targets);
@@ -39,8 +39,8 @@ record ProxySettings(Supplier<ProxyList> list, CredentialSource credentials) imp
             return new ProxyServer(
                     name,
                     URI.create(entry.url()),
-                    login.require("username").line(),
-                    login.require("password").line());
+                    login.require("proxy-username").line(),
+                    login.require("proxy-password").line());
         } catch (IllegalArgumentException e) {
             throw new ProxyException(name, "cannot be used: " + e.getMessage());
         }

@@ -1,11 +1,11 @@
 package dev.trimtab.bench;
 
-import java.nio.file.Files;
 import dev.trimtab.fixtures.proxy.SshSite;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +21,10 @@ final class ProxyBench {
     /** None if OpenSSH is not installed. */
     static List<Row> rows(String prefix, Fleet fleet, Path place) throws IOException {
         if (!Files.exists(Processes.home().resolve(".tools/bin/netconfd"))) {
-System.err.println(prefix + " is left out; it needs OpenSSH: test/tools/install.sh netconfd");
-return List.of();
-}
-List<SshSite> sites = new ArrayList<>();
+            System.err.println(prefix + " is left out; it needs OpenSSH: test/tools/install.sh netconfd");
+            return List.of();
+        }
+        List<SshSite> sites = new ArrayList<>();
         try {
             for (int i = 0; i < PROXIES; i++) {
                 sites.add(new SshSite(Processes.home(), place.resolve("site-" + i), i + 2));

@@ -35,7 +35,8 @@ final class MissingFeatures implements AdmissionCheck {
             "hints",
             "workflows",
             "logging",
-            "proxies", "retention",
+            "proxies",
+            "retention",
             "backups");
 
     private final List<Instance> unread;

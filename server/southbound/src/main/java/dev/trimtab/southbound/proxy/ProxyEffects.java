@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.proxy;
 
-import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.DestructiveEffect.Kind;
 import dev.trimtab.core.feed.SystemSection;
@@ -11,7 +10,6 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What a change of {@code /system/proxies} can do to adapters' systems. Devices need no warning: they are compared first. Thread-safe. */
 public final class ProxyEffects {
@@ -51,8 +49,7 @@ public final class ProxyEffects {
         return targets.all().stream()
                 .flatMap(view -> targets.settings(view.snapshot().target()).stream())
                 .flatMap(settings -> settings.backends().values().stream())
-                .flatMap(connection -> Stream.ofNullable(connection.adapter()))
-                .flatMap(adapter -> adapter.access().hosts().stream())
-                .anyMatch(host -> host.startsWith(ProxiedUri.prefix(proxy)));
+                .flatMap(ProxyList::ofAdapter)
+                .anyMatch(proxy::equals);
     }
 }

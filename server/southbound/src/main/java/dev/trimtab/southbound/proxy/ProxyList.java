@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.proxy;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -50,6 +51,13 @@ public record ProxyList(Map<String, Entry> byName, List<URI> urls) {
     public String location(ConnectionSettings connection) {
         Entry proxy = connection.proxy() == null ? null : byName.get(connection.proxy());
         return connection.location() + (proxy == null ? "" : " at " + proxy.url());
+    }
+
+    /** The proxies that a connection's adapter may use. */
+    static Stream<String> ofAdapter(ConnectionSettings connection) {
+        return Stream.ofNullable(connection.adapter())
+                .flatMap(adapter -> adapter.access().hosts().stream())
+                .flatMap(host -> ProxiedUri.proxyIn("://" + host).stream());
     }
 
     public static Path path(String name) {

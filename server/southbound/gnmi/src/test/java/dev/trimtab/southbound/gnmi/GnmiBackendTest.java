@@ -158,7 +158,8 @@ class GnmiBackendTest {
                 null,
                 DeviceProfile.STANDARD,
                 null,
-                telemetry, null);
+                telemetry,
+                null);
         backend = new GnmiConnector(
                         CredentialSource.NONE, Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
