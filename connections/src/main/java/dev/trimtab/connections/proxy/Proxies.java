@@ -31,7 +31,7 @@ public final class Proxies implements AutoCloseable {
 
     /** The present settings. */
     public interface Source {
-        /** @throws ProxyException if there is none of this name, or its login cannot be read */
+        /** Fails if there is none of this name, or its login cannot be read */
         ProxyServer named(String name) throws ProxyException;
 
         /** The URLs of all. */

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +56,7 @@ public record ProxyList(Map<String, Entry> byName, List<URI> urls) {
 
     /** The proxies that a connection's adapter may use. */
     static Stream<String> ofAdapter(ConnectionSettings connection) {
-        return Stream.ofNullable(connection.adapter())
+        return Optional.ofNullable(connection.adapter()).stream()
                 .flatMap(adapter -> adapter.access().hosts().stream())
                 .flatMap(host -> ProxiedUri.proxyIn("://" + host).stream());
     }
