@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.proxy;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +52,13 @@ public record ProxyList(Map<String, Entry> byName, List<URI> urls) {
     public String location(ConnectionSettings connection) {
         Entry proxy = connection.proxy() == null ? null : byName.get(connection.proxy());
         return connection.location() + (proxy == null ? "" : " at " + proxy.url());
+    }
+
+    /** The proxies that a connection's adapter may use. */
+    static Stream<String> ofAdapter(ConnectionSettings connection) {
+        return Optional.ofNullable(connection.adapter()).stream()
+                .flatMap(adapter -> adapter.access().hosts().stream())
+                .flatMap(host -> ProxiedUri.proxyIn("://" + host).stream());
     }
 
     public static Path path(String name) {
