@@ -2,7 +2,9 @@ package dev.trimtab.cli.grammar;
 
 import static java.util.Map.entry;
 
+import dev.trimtab.contract.credentials.CredentialsApi;
 import dev.trimtab.contract.server.ServerApi;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,11 @@ public final class NamedArguments {
             of("--by", Names.USERS, Names.SERVICE_ACCOUNTS),
             of("--credentials", Names.CREDENTIALS),
             of("--groups", Names.GROUPS),
+            of("--proxy", new Names(TargetsApi.GET_DATA.url("system") + "?path=/system/proxies", "proxy/name")),
             of("--workflow", Names.WORKFLOWS),
             of("approvals REQUEST", Names.APPROVALS),
             of("credentials NAME", Names.CREDENTIALS),
+            of("import --call-home", new Names(CredentialsApi.LIST_CALLERS.path(), "callers/fingerprint")),
             of("import --model", Names.MODEL_IDS),
             of("keys KEY", Names.KEYS),
             of("migrate --to", Names.MODEL_VERSIONS),

@@ -1,14 +1,12 @@
 package dev.trimtab.connections.proxy;
 
-import java.util.function.Supplier;
-import dev.trimtab.connections.CredentialFile;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A company's proxy, for HTTP and HTTPS to alarm receivers, the identity provider, Git and chart repositories. Only a client that asks for it gets it. Thread-safe. */
@@ -29,9 +27,7 @@ public final class OutboundProxy implements AutoCloseable {
          * @throws IllegalArgumentException if the URL or the login is wrong
          */
         public ProxyServer server() {
-            String[] parts = login.map(Supplier::get)
-                    .orElse(":")
-                    .split(":", 2);
+            String[] parts = login.map(Supplier::get).orElse(":").split(":", 2);
             if (parts.length != 2) {
                 throw new IllegalArgumentException("the file with its login must have one line, USER:PASSWORD");
             }

@@ -184,12 +184,12 @@ final class ChartsAsTheyAreTest {
 
     @Test
     void onlyTheChartComesThroughTheOutboundProxy() throws IOException {
-        
+
         try (var proxy = new SimulatedProxy(Map.of(
                         "outside.invalid:80",
                         URI.create(registry.httpRepository()).getPort()));
-                var outbound = new OutboundProxy(
-                        new OutboundProxy.Settings(proxy.url(), Optional.of(() -> SimulatedProxy.LOGIN), new NoProxy("")))) {
+                var outbound = new OutboundProxy(new OutboundProxy.Settings(
+                        proxy.url(), Optional.of(() -> SimulatedProxy.LOGIN), new NoProxy("")))) {
             adapter.close();
             context.proxies(new Proxies(
                     name -> {

@@ -32,7 +32,11 @@ final class ProxyOptions {
             throw new StartException("setting outbound-proxy must be http://HOST:PORT or socks5://HOST:PORT");
         }
         NoProxy noProxy = checked("outbound-no-proxy", () -> new NoProxy(Objects.requireNonNullElse(exceptions, "")));
-        var proxy = new OutboundProxy.Settings(checked("outbound-proxy", () -> URI.create(url)), login.<Supplier<String>>map(file -> () -> CredentialFile.read(file).line()), noProxy);
+        var proxy = new OutboundProxy.Settings(
+                checked("outbound-proxy", () -> URI.create(url)),
+                login.<Supplier<String>>map(
+                        file -> () -> CredentialFile.read(file).line()),
+                noProxy);
         var _ = checked("outbound-proxy", proxy::server);
         return Optional.of(proxy);
     }
