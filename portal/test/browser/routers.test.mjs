@@ -86,6 +86,8 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
 it("shows a router's address, labels, ports, drift and changes; Back keeps the selector and closes its menu", async () => {
   await device.configure('north-1', PORT, { mtu: 1300 });
   const page = await portal.signedIn('targets');
+  const comparisons = [];
+  page.on('request', request => request.url().endsWith('/drift') && comparisons.push(request.url()));
   await page.getByLabel('Selector').fill('region=north');
   await page.keyboard.press('Enter');
   await page.getByText('2 selected').waitFor();
@@ -93,6 +95,8 @@ it("shows a router's address, labels, ports, drift and changes; Back keeps the s
   await page.getByText(`127.0.0.1, port ${device.at}`).waitFor();
   await page.getByRole('link', { name: 'region=north' }).waitFor();
   await page.getByRole('row', { name: /1\/1.*uplink 9000/ }).waitFor();
+  assert.deepEqual(comparisons, []);
+  await button(page, 'Compare now').click();
   await page.getByRole('region', { name: 'Drift' }).getByText('1 difference').waitFor();
   await page.getByRole('region', { name: 'Last changes' }).getByRole('link', { name: /MTU/ }).waitFor();
   await menu(page, 'Interfaces').waitFor();
@@ -115,6 +119,31 @@ it('completes a question, skips other models, and compares the matches', async (
   await page.getByText('1 without drift').waitFor();
   await page.getByRole('row', { name: /MTU 1300 9000/ }).waitFor();
   await portal.picture(page, 'routers compare');
+});
+
+it('stops after a wave with a failure, and continues past a target without a backend', async () => {
+  const page = await portal.signedIn('targets?selector=trimtab/name in (north-1,north-2,zoo)');
+  const json = { total: 1, targets: [{ target: 'north-1', outcome: 'unknown' }] };
+  await page.route('**/api/v1/drift?*', route => route.fulfill({ json }), { times: 1 });
+  await page.getByLabel('Waves').selectOption('1');
+  await button(page, 'Compare').click();
+  await page.getByText('after 1 of 3 targets').waitFor();
+  await look(portal, page, 'routers stopped');
+  await button(page, 'Continue').click();
+  await page.getByText('1 without drift').waitFor();
+  await page.getByText('1 without a backend').waitFor();
+});
+
+it('lets a reader compare, but not change or import', async test => {
+  await portal.request('POST', '/api/v1/users', { name: 'noc', password: 'a long password', groups: ['reader'] });
+  test.after(() => portal.request('DELETE', '/api/v1/users/noc'));
+  const context = await portal.newContext();
+  const headers = { Authorization: `Basic ${Buffer.from('noc:a long password').toString('base64')}` };
+  await context.request.post(`${portal.url}/api/v1/login?cookie=true`, { headers, failOnStatusCode: true });
+  const page = await portal.show('targets?search=north-2', context);
+  await button(page, 'Compare').click();
+  await page.getByText('1 without drift').waitFor();
+  assert.equal(await button(page, /^(Change|Import)$/).count(), 0);
 });
 
 it('offers Commit only when the difference is drawn', async () => {

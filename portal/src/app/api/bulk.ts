@@ -2,6 +2,7 @@ import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
 import { Http } from './http';
 import { Problem } from './problem';
+import { Targets } from './targets';
 import { QueryOf, url } from './url';
 
 export type BackendOutcome = components['schemas']['BackendOutcomes']['targets'][number];
@@ -10,7 +11,7 @@ export type BulkTask = 'compare' | 'preview' | 'import';
 export type Question = NonNullable<QueryOf<'/api/v1/rows', 'get'>>;
 
 /** So many names fit into one selector and one page. */
-const BATCH = 50;
+export const WAVE_MAX = 50;
 /** The most operations of a change set. */
 const ROWS_MAX = 5000;
 
@@ -18,6 +19,7 @@ const ROWS_MAX = 5000;
 @Injectable({ providedIn: 'root' })
 export class Bulk {
   private readonly http = inject(Http);
+  private readonly targets = inject(Targets);
 
   /** All matches of a question. Fails if they are too many to work on. */
   async matches(question: Question): Promise<Rows['rows']> {
@@ -28,14 +30,9 @@ export class Bulk {
     return rows;
   }
 
-  /** Yields the outcomes batch by batch. A target without a backend has none. */
-  async *run(task: BulkTask, targets: string[]): AsyncGenerator<BackendOutcome[]> {
-    for (let start = 0; start < targets.length; start += BATCH) {
-      yield await this.batch(task, `trimtab/name in (${targets.slice(start, start + BATCH).join(',')})`);
-    }
-  }
-
-  private async batch(task: BulkTask, selector: string): Promise<BackendOutcome[]> {
+  /** Handles up to `WAVE_MAX` targets. A target without a backend has no outcome. */
+  async run(task: BulkTask, targets: string[]): Promise<BackendOutcome[]> {
+    const selector = `trimtab/name in (${targets.join(',')})`;
     const answer =
       task === 'compare'
         ? this.http.get(url('/api/v1/drift'), { selector })
@@ -43,8 +40,12 @@ export class Bulk {
     try {
       return (await answer).targets;
     } catch (error) {
-      if (Problem.from(error).type === 'failed-precondition') return []; // none of them has a backend
+      if (Problem.from(error).type === 'failed-precondition' && (await this.countWithoutBackend(selector)) === targets.length) return [];
       throw error;
     }
+  }
+
+  private async countWithoutBackend(selector: string): Promise<number> {
+    return (await this.targets.select({ selector, sync: 'none', limit: 1 })).count;
   }
 }

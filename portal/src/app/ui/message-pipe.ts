@@ -1,10 +1,10 @@
 import { Pipe, PipeTransform } from '@angular/core';
-import { plainMessage } from '../model/messages';
+import { readable } from '../model/values';
 
-/** {@link plainMessage} for templates. */
+/** {@link readable} for templates. */
 @Pipe({ name: 'message' })
 export class MessagePipe implements PipeTransform {
   transform(text: string | undefined): string {
-    return plainMessage(text);
+    return readable(text);
   }
 }

@@ -1,11 +1,12 @@
 import { booleanAttribute, Component, computed, input, output } from '@angular/core';
 import { Problem } from '../api/problem';
+import { MessagePipe } from './message-pipe';
 import { ViolationNote } from './violation-note';
 
 /** What went wrong, in words: each violated rule with its place, and what can be done. The one place where errors are shown. */
 @Component({
   selector: 'tt-problem',
-  imports: [ViolationNote],
+  imports: [MessagePipe, ViolationNote],
   template: `
     <h2>{{ problem().title }}</h2>
     @if (problem().violations.length) {
@@ -15,7 +16,7 @@ import { ViolationNote } from './violation-note';
         }
       </ul>
     } @else {
-      <p>{{ problem().message }}</p>
+      <p>{{ problem().message | message }}</p>
     }
     @if (repair(); as text) { <p class="soft">{{ text }}</p> }
     @if (canRetry()) { <button type="button" class="button" (click)="retry.emit()">Try again</button> }

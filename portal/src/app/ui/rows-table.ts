@@ -1,9 +1,10 @@
-import { Component, inject, input, linkedSignal, resource } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import type { components } from '@api';
 import { Http, Query, search } from '../api/http';
 import { readable } from '../model/values';
 import { Ago } from './ago';
+import { latest } from './latest';
 import { ProblemNote } from './problem-note';
 import { MessagePipe } from './message-pipe';
 import { someNames } from '../model/names';
@@ -32,6 +33,10 @@ export class RowsTable {
     loader: async ({ params: { url, query }, abortSignal }) =>
       (await this.http.send<components['schemas']['Rows']>('GET', url, { query, signal: abortSignal })).body,
   });
+
+  /** It stays while another page loads. */
+  private readonly last = latest(this.page);
+  readonly firstTarget = computed(() => this.last()?.rows.at(0)?.target);
 
   protected next(cursor: string): void {
     this.way.update(way => [...way, cursor]);

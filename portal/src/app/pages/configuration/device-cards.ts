@@ -6,16 +6,18 @@ import { Transactions } from '../../api/transactions';
 import { Ago } from '../../ui/ago';
 import { ChangeTitle } from '../../ui/change-title';
 import { latest } from '../../ui/latest';
-import { MessagePipe } from '../../ui/message-pipe';
-import { Pill } from '../../ui/pill';
+import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
+import { DriftCard } from './drift-card';
 
 const LINES_MAX = 3;
+/** A drift check with the same result has no event. */
+const PACE = 5000;
 
 /** The address, labels, drift and last changes of a device. Other targets show nothing. */
 @Component({
   selector: 'tt-device-cards',
-  imports: [Ago, ChangeTitle, MessagePipe, Pill, RouterLink],
+  imports: [Ago, ChangeTitle, DriftCard, RouterLink],
   templateUrl: './device-cards.html',
   styles: `
     .catalogue {
@@ -37,8 +39,7 @@ export class DeviceCards {
   private readonly transactions = inject(Transactions);
   readonly target = input.required<string>();
 
-  protected readonly linesMax = LINES_MAX;
-  private readonly present = resource({
+  protected readonly present = resource({
     params: () => this.target(),
     loader: ({ params, abortSignal }) => this.targets.get(params, abortSignal),
   });
@@ -47,17 +48,10 @@ export class DeviceCards {
     const one = this.shown();
     return one?.state?.sync && one.state.sync !== 'none' && !one.connection?.['adapter'] ? one : undefined;
   });
-  /** Changes with each revision and sync status, but not with each report of state. */
+  /** Changes with each revision, but not with each report of state. */
   private readonly version = computed(() => {
     const one = this.device();
-    return one && `${one.name} ${one.revision} ${one.state?.sync} ${one.state?.connection}`;
-  });
-  protected readonly drift = resource({
-    params: this.version,
-    loader: async ({ abortSignal }) =>
-      this.device()?.revision && this.device()?.state?.connection === 'connected'
-        ? this.targets.drift(this.target(), abortSignal)
-        : undefined,
+    return one && `${one.name} ${one.revision}`;
   });
   protected readonly changes = resource({
     params: this.version,
@@ -66,6 +60,7 @@ export class DeviceCards {
 
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.present));
+    refresh(() => this.present.reload(), PACE);
   }
 
   protected selectorOf({ name, value }: { name: string; value: string }): string {

@@ -24,7 +24,7 @@ const OUT_OF_SYNC = 'drifted,pending,refused,unreachable,not-verified,held';
   selector: 'tt-targets',
   imports: [BulkActions, Empty, Icon, ProblemNote, RouterLink, SelectorBox, Sync],
   templateUrl: './targets.html',
-  styles: '.card, tt-problem { margin-top: 16px; } .server, .pager, .filters { margin-top: 14px; } .filters > * { flex: 1 1 160px; } .connection { white-space: nowrap; }',
+  styles: '.card, tt-problem { margin-top: 16px; } .server, .pager, .filters { margin-top: 14px; } .filters > * { flex: 1 1 160px; } .connection { white-space: nowrap; } .labels { max-height: 3lh; overflow: hidden; overflow-wrap: anywhere; }',
 })
 export class TargetsPage {
   private readonly api = inject(Targets);

@@ -791,6 +791,14 @@ components:
         not-imported: {type: string, description: The first few nodes of the model that the import of an observed device skips.}
         subscription-error: {type: string, description: Why a connected backend reports no state.}
         unsaved: {type: string, description: Why a restart of the device would lose changes.}
+        drift:
+          title: DriftSummary
+          type: object
+          description: The result of the last drift check.
+          properties:
+            checked: {type: string, format: date-time}
+            differences: {type: integer}
+            additions: {type: integer, description: Nodes that others have added and that are not drift.}
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.

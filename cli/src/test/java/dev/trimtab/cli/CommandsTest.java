@@ -326,7 +326,7 @@ class CommandsTest {
             /name               a
             compared at 2026-12-17T10:00:00Z
             """);
-        assertThat(place.run("drift", "acme", "--adopt").out()).startsWith("transaction 7 committed");
+        assertThat(place.run("drift", "acme", "--adopt", "-y").out()).startsWith("transaction 7 committed");
         assertThat(place.run("drift", "acme", "--adopt", "--correct").code()).isNotZero();
     }
 
@@ -358,6 +358,25 @@ class CommandsTest {
         assertThat(run.code()).isEqualTo(3);
         assertThat(place.run("drift", "r1", "-l", "a").err()).contains("exclude each other");
         assertThat(place.run("drift").code()).isEqualTo(2);
+    }
+
+    @Test
+    void wavesStopAtAFailureAndCanBeContinued() {
+        server.answer("POST /api/v1/import?limit=1&selector=a", 200, """
+                {"total": 2, "next": "r1", "targets": [{"target": "r1", "outcome": "failed"}]}""");
+        server.answer("POST /api/v1/import?after=r1&limit=1&selector=a", 200, """
+                {"total": 2, "targets": [{"target": "r2", "outcome": "committed"}]}""");
+
+        var stopped = place.run("import", "-l", "a", "--wave-size", "1");
+
+        assertThat(stopped.err()).contains("continue with --after r1");
+        assertThat(stopped.out()).contains("r1").doesNotContain("r2");
+        assertThat(stopped.code()).isEqualTo(1);
+        assertThat(place.run("import", "-l", "a", "--wave-size", "1", "--after", "r1")
+                        .out())
+                .contains("1: r2");
+        assertThat(place.run("drift", "r1", "--wave-size", "1").err()).contains("need --selector");
+        assertThat(place.run("drift", "-l", "a", "--wave-size", "0").err()).contains("1 to 500");
     }
 
     @Test

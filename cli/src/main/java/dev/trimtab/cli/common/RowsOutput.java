@@ -6,10 +6,10 @@ import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.contract.csv.RowsCsv;
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
 import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import dev.trimtab.contract.table.RowsTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -81,8 +81,8 @@ public final class RowsOutput {
                 unchecked.isEmpty() ? first.unchecked() : List.copyOf(unchecked),
                 page.next());
         if (form == Form.csv) {
-            var csv = new RowsCsv(all.columns(), hasSince);
-            terminal.out().print(csv.header() + csv.lines(all));
+            var table = new RowsTable(all.columns(), hasSince);
+            terminal.out().print(table.csvHeader() + table.csvLines(all));
             terminal.out().flush();
             footer(all).forEach(terminal.err()::println);
         } else {

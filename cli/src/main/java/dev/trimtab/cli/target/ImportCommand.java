@@ -57,6 +57,9 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private final SelectorOption selector = new SelectorOption();
 
+    @Mixin
+    private final WaveOptions waves = new WaveOptions();
+
     @Option(names = "--address", paramLabel = "HOST", description = "the device's address, for a new target")
     private String address = "";
 
@@ -125,6 +128,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
         selector.requireThisOr(target);
+        waves.check(selector);
         if (selector.isGiven()
                 && (waits || !(address + model + credentials + profile).isEmpty() || port != 0 || plain)) {
             throw new WrongInputException("--selector takes neither --wait nor the settings of a new target");
@@ -135,7 +139,7 @@ public final class ImportCommand implements Callable<Integer> {
                         .query("paths", chosenPaths())
                         .filter("backend", backend)
                         .filter("dry-run", dryRun ? "true" : "");
-                return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
+                return new SelectedBackends(terminal, output, waves).run(api, selector.addTo(approval.addTo(call)));
             }
             if (!address.isEmpty()) {
                 Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);

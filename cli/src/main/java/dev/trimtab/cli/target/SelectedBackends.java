@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Sends {@code drift} or {@code import} for a selector page by page, shows the progress, and groups equal outcomes. */
-record SelectedBackends(Terminal terminal, OutputOptions output) {
+record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions waves) {
     private static final int NAMED_MAX = 5;
 
     /** A page waits for its slowest backends. */
@@ -34,17 +34,25 @@ record SelectedBackends(Terminal terminal, OutputOptions output) {
         ArrayNode targets = all.putArray("targets");
         List<BackendOutcomeDto> outcomes = new ArrayList<>();
         try {
-            String next = "";
+            String next = waves.after();
             do {
-                JsonNode json = call.filter("after", next).longerBy(PAGE_TIME).json(api);
+                JsonNode json = call.filter("after", next)
+                        .query("limit", waves.size())
+                        .longerBy(PAGE_TIME)
+                        .json(api);
                 var page = BackendOutcomesDto.of(json);
                 json.path("targets").forEach(targets::add);
                 outcomes.addAll(page.targets());
                 all.put("total", page.total());
                 next = page.nextOr("");
+                if (!next.isEmpty() && waves.size() != null && hasFailure(page)) {
+                    all.put("next", next);
+                    report("stopped after a wave with a failure; continue with --after " + next);
+                    break;
+                }
                 if (!next.isEmpty()) {
-                    terminal.err().println(outcomes.size() + " of " + page.total() + " targets");
-                    terminal.err().flush();
+                    report(outcomes.size() + (waves.after().isEmpty() ? "" : " more") + " of " + page.total()
+                            + " targets");
                 }
             } while (!next.isEmpty());
         } finally {
@@ -56,6 +64,15 @@ record SelectedBackends(Terminal terminal, OutputOptions output) {
         return words.contains("failed") || words.contains("awaits-approval")
                 ? ExitCode.REFUSED
                 : words.contains("unknown") ? ExitCode.NO_VERDICT : ExitCode.OK;
+    }
+
+    private static boolean hasFailure(BackendOutcomesDto page) {
+        return page.targets().stream().anyMatch(one -> one.outcome().matches("failed|unknown"));
+    }
+
+    private void report(String progress) {
+        terminal.err().println(Plain.of(progress));
+        terminal.err().flush();
     }
 
     private static List<String> lines(List<BackendOutcomeDto> outcomes) {

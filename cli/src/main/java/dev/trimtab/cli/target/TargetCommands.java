@@ -119,6 +119,7 @@ public final class TargetCommands {
                 "Shows where a target's backend differs from the configuration. It can also correct or adopt this drift.");
         var target = drift.optionalArgument("TARGET", "the target's name", "");
         var selector = drift.options(new SelectorOption());
+        var waves = drift.options(new WaveOptions());
         var way = drift.oneOf(
                 "--correct",
                 "sends the configuration to the backend again, and ends a hold after a restore",
@@ -133,6 +134,7 @@ public final class TargetCommands {
                 "with --correct: first takes over what the backend has revoked, such as SIM cards, accounts, passwords and SSH keys",
                 "--restore-access",
                 "with --correct after a restore: gives them access again");
+        drift.flag("-y, --yes", "accepted as for other changes; this command never asks");
         var approval = drift.options(new ApprovalOption());
         drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'requests'");
 
@@ -140,6 +142,7 @@ public final class TargetCommands {
         drift.runs(api -> {
             String name = target.get();
             selector.requireThisOr(name);
+            waves.check(selector);
             if (approval.isGiven() && !way.get().equals("--adopt")) {
                 throw new WrongInputException("--request-approval needs --adopt");
             }
@@ -165,7 +168,7 @@ public final class TargetCommands {
                                 .filter("access", deciding);
                     default -> Call.of(TargetsApi.COMPARE_SELECTED);
                 };
-                return new SelectedBackends(drift.terminal(), output).run(api, selector.addTo(call));
+                return new SelectedBackends(drift.terminal(), output, waves).run(api, selector.addTo(call));
             }
             if (way.get().equals("--adopt")) {
                 output.print(

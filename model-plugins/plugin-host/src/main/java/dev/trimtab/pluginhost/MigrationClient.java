@@ -93,7 +93,7 @@ record MigrationClient(Duration deadline, int answerBytesMax) {
     }
 
     private static PluginException failed(StatusRuntimeException e) {
-        return new PluginException("the migrations of a plugin failed: " + e.getMessage(), e);
+        return PluginException.of("the migrations of a plugin failed", e);
     }
 
     private static void requireDifferent(List<MigrationPlan> plans) {

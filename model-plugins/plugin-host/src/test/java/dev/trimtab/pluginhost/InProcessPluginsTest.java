@@ -52,7 +52,7 @@ class InProcessPluginsTest {
         try (var plugins = InProcessPlugins.inJar(folder.resolve("a.jar"))) {
             assertThatExceptionOfType(PluginException.class)
                     .isThrownBy(() -> client.describe(plugins.channels().getFirst()))
-                    .withMessageContaining("DEADLINE_EXCEEDED");
+                    .withMessageContaining("did not answer in time");
         }
     }
 
@@ -65,7 +65,7 @@ class InProcessPluginsTest {
 
         assertThatExceptionOfType(PluginException.class)
                 .isThrownBy(() -> PluginClient.DEFAULT.describe(channel))
-                .withMessageContaining("UNAVAILABLE");
+                .withMessageContaining("the connection failed or was closed");
     }
 
     @Test

@@ -154,7 +154,7 @@ class MigrationClientTest {
         assertThatExceptionOfType(PluginException.class)
                 .isThrownBy(() ->
                         MigrationClient.DEFAULT.migrations(channel).getFirst().complete(UNFINISHED))
-                .withMessageContaining("NOT_FOUND: the plugin has no migration from m 1.0.0 to m 2.0.0");
+                .withMessageContaining("failed: the plugin has no migration from m 1.0.0 to m 2.0.0");
     }
 
     @Test

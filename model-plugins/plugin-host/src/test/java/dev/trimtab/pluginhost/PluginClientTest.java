@@ -53,7 +53,7 @@ class PluginClientTest {
         };
         var channel = process.serve(new ModelPluginService(failing));
 
-        assertRefused(PluginClient.DEFAULT, channel, "INTERNAL: the plugin failed", "no YANG here");
+        assertRefused(PluginClient.DEFAULT, channel, "the plugin failed", "no YANG here");
     }
 
     @Test
@@ -65,14 +65,14 @@ class PluginClientTest {
             }
         });
 
-        assertRefused(new PluginClient(Duration.ofMillis(50), 1000, 10), channel, "DEADLINE_EXCEEDED");
+        assertRefused(new PluginClient(Duration.ofMillis(50), 1000, 10), channel, "did not answer in time");
     }
 
     @Test
     void processThatIsNoPluginIsReported() throws IOException {
         var channel = process.serve(new ModelPluginGrpc.ModelPluginImplBase() {});
 
-        assertRefused(PluginClient.DEFAULT, channel, "UNIMPLEMENTED");
+        assertRefused(PluginClient.DEFAULT, channel, "Method not found");
     }
 
     @Test

@@ -172,7 +172,7 @@ class PluginFolderTest {
         assertThat(failed.body().get("detail").asText()).contains("lamp.jar", "hook validate", "no fuse");
         Answer hung = put("2");
         assertThat(hung.status()).isEqualTo(503);
-        assertThat(hung.body().get("detail").asText()).contains("hook validate", "DEADLINE_EXCEEDED");
+        assertThat(hung.body().get("detail").asText()).contains("hook validate", "did not answer in time");
         assertThat(server.send("PUT", "/lamp/v1.0.x/hall/colour", "'warm'").status())
                 .isLessThan(300);
     }

@@ -7,10 +7,10 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.contract.csv.RowsCsv;
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
 import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import dev.trimtab.contract.table.RowsTable;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.model.TargetId;
@@ -68,7 +68,7 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
             throw Json.malformed("query parameter 'format' is json, or csv or xlsx without 'limit' and 'cursor'");
         }
         RowsDto first = pages.apply(LIMIT_MAX, "");
-        var table = new RowsCsv(first.columns(), hasSince);
+        var table = new RowsTable(first.columns(), hasSince);
         Iterator<RowsDto> all = new AbstractSequentialIterator<RowsDto>(first) {
             @Override
             protected @Nullable RowsDto computeNext(RowsDto page) {
@@ -92,11 +92,11 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
         }
     }
 
-    private static void writeCsv(RowsCsv table, Iterator<RowsDto> pages, OutputStream out) throws IOException {
+    private static void writeCsv(RowsTable table, Iterator<RowsDto> pages, OutputStream out) throws IOException {
         // Without the byte order mark, Excel misreads UTF-8.
-        out.write(("\ufeff" + table.header()).getBytes(StandardCharsets.UTF_8));
+        out.write(("\ufeff" + table.csvHeader()).getBytes(StandardCharsets.UTF_8));
         while (pages.hasNext()) {
-            out.write(table.lines(pages.next()).getBytes(StandardCharsets.UTF_8));
+            out.write(table.csvLines(pages.next()).getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.data;
 
-import dev.trimtab.contract.csv.RowsCsv;
 import dev.trimtab.contract.fleet.RowsDto;
+import dev.trimtab.contract.table.RowsTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
@@ -20,7 +20,7 @@ final class RowsXlsx {
     private RowsXlsx() {}
 
     /** Rows that do not fit into one sheet continue in the next. */
-    static void write(RowsCsv table, Iterator<RowsDto> pages, OutputStream out) throws IOException {
+    static void write(RowsTable table, Iterator<RowsDto> pages, OutputStream out) throws IOException {
         var book = new Workbook(out, "Trimtab", null);
         Worksheet sheet = newSheet(book, table.headings());
         int row = 1;

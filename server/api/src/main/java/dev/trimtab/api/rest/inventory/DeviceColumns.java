@@ -24,8 +24,7 @@ final class DeviceColumns {
     private static final Pattern OTHER_ADDRESS = Pattern.compile(
             "(?i)gateway|gw|mask|net|prefix|dns|ntp|server|peer|neighbo|hop|console|version|firmware|software|release|id$");
 
-    /** Reasons why no row can be read. */
-    final List<String> errors = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private final DeviceSheet sheet;
     private final Map<Integer, Meaning> meanings = new TreeMap<>();
@@ -34,9 +33,9 @@ final class DeviceColumns {
 
     DeviceColumns(DeviceSheet sheet, Inventory inventory, ImportOptions options) {
         this.sheet = sheet;
-        IntStream.range(0, sheet.header.size())
-                .forEach(i -> sheet.headings
-                        .meaning(sheet.header.get(i), i)
+        IntStream.range(0, sheet.header().size())
+                .forEach(i -> sheet.headings()
+                        .meaning(sheet.header().get(i), i)
                         .ifPresent(one -> meanings.put(i, withExistingLabel(one, inventory))));
         boolean hasAddress =
                 !candidates(ADDRESS).isEmpty() || options.defaults().containsKey(ADDRESS);
@@ -61,7 +60,7 @@ final class DeviceColumns {
         }
         String slug = TargetFields.slug(meaning.field().substring(LABEL.length()));
         return !meaning.field().equals(LABEL + slug)
-                        && sheet.headings.fields().leaf(LABEL + slug).isPresent()
+                        && sheet.headings().fields().leaf(LABEL + slug).isPresent()
                         && inventory.hasLabel(slug)
                 ? new Meaning(LABEL + slug, meaning.rank())
                 : meaning;
@@ -120,7 +119,7 @@ final class DeviceColumns {
                 .findFirst()
                 .or(() -> all.stream().findFirst())
                 .or(() -> meanings.keySet().stream()
-                        .filter(column -> sheet.header.get(column).equalsIgnoreCase(Headings.HOST)
+                        .filter(column -> sheet.header().get(column).equalsIgnoreCase(Headings.HOST)
                                 && meaning(column).field().equals(ADDRESS))
                         .findFirst())
                 .ifPresentOrElse(
@@ -134,7 +133,7 @@ final class DeviceColumns {
         if (all.isEmpty() || meaning(all.getFirst()).isMapped()) {
             return;
         }
-        LeafType host = sheet.headings.fields().leaf(ADDRESS).orElseThrow().type();
+        LeafType host = sheet.headings().fields().leaf(ADDRESS).orElseThrow().type();
         List<Integer> fitting = new ArrayList<>(all);
         fitting.removeIf(column -> List.of(column).equals(chosen.get(NAME))
                 || sheet.values(column)
@@ -146,11 +145,11 @@ final class DeviceColumns {
     }
 
     private void findAddresses() {
-        List<Integer> found = IntStream.range(0, sheet.header.size())
+        List<Integer> found = IntStream.range(0, sheet.header().size())
                 .filter(column ->
                         !meanings.containsKey(column) || meaning(column).field().equals(NAME))
                 .filter(column -> hasIps(column)
-                        && !OTHER_ADDRESS.matcher(sheet.header.get(column)).find())
+                        && !OTHER_ADDRESS.matcher(sheet.header().get(column)).find())
                 .boxed()
                 .toList();
         if (found.size() == 1) {
@@ -165,7 +164,13 @@ final class DeviceColumns {
 
     /** Whether at least half of the rows have one. */
     private boolean hasIps(int column) {
-        return 2 * sheet.values(column).filter(AddressCell::isIp).count() >= Math.max(1, sheet.rows.size());
+        return 2 * sheet.values(column).filter(AddressCell::isIp).count()
+                >= Math.max(1, sheet.rows().size());
+    }
+
+    /** Reasons why no row can be read. */
+    List<String> errors() {
+        return List.copyOf(errors);
     }
 
     boolean has(String field) {
@@ -188,7 +193,7 @@ final class DeviceColumns {
     /** The field of each column that is read. */
     Map<Integer, String> fields() {
         Map<Integer, String> fields = new TreeMap<>();
-        sheet.rows.forEach(row -> of(row).forEach((field, column) -> fields.putIfAbsent(column, field)));
+        sheet.rows().forEach(row -> of(row).forEach((field, column) -> fields.putIfAbsent(column, field)));
         return fields;
     }
 }

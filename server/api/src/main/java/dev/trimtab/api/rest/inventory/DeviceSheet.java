@@ -11,6 +11,7 @@ import dev.trimtab.api.table.XlsxFile;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.memory.WorkingMemory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,13 +32,12 @@ final class DeviceSheet implements TableContent {
     private static final int SHOWN_MAX = 100;
     private static final int SAMPLES_MAX = 5;
 
-    final Headings headings;
-    final List<String> header = new ArrayList<>();
-    final List<Row> rows = new ArrayList<>();
-    /** The first rows, with all their cells. */
-    final List<List<String>> samples = new ArrayList<>();
+    private final Headings headings;
+    private final List<String> header = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
+    private final List<List<String>> samples = new ArrayList<>();
 
-    final Set<String> notes = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     private final Faults faults = new Faults(FAULTS_MAX);
     private final Set<Integer> kept = new HashSet<>();
@@ -83,6 +83,27 @@ final class DeviceSheet implements TableContent {
         List<String> names =
                 address.isEmpty() ? List.of(TargetFields.NAME) : List.of(TargetFields.NAME, TargetFields.ADDRESS);
         columns(names, Faults.NO_LINE).rows().accept(List.of(name, address), Faults.NO_LINE);
+    }
+
+    Headings headings() {
+        return headings;
+    }
+
+    List<String> header() {
+        return Collections.unmodifiableList(header);
+    }
+
+    List<Row> rows() {
+        return Collections.unmodifiableList(rows);
+    }
+
+    /** The first rows, with all their cells. */
+    List<List<String>> samples() {
+        return Collections.unmodifiableList(samples);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     Stream<String> values(int column) {

@@ -9,6 +9,7 @@ import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,13 +21,13 @@ final class DeviceTable {
     final DeviceColumns columns;
     final Inventory inventory;
     final ImportOptions options;
-    final List<Device> devices = new ArrayList<>();
-    int skipped;
 
     private final TargetFields fields;
     private final Map<Integer, DeviceSheet.Row> rows = new LinkedHashMap<>();
     private final Map<String, Integer> lines = new HashMap<>();
     private final DeviceNames names;
+    private final List<Device> devices = new ArrayList<>();
+    private int skipped;
     private long valueCount;
 
     /** A row without faults. */
@@ -36,21 +37,29 @@ final class DeviceTable {
         this.sheet = sheet;
         this.inventory = inventory;
         this.options = options;
-        fields = sheet.headings.fields();
+        fields = sheet.headings().fields();
         columns = new DeviceColumns(sheet, inventory, options);
         names = new DeviceNames(fields.leaf(TargetFields.NAME).orElseThrow().type(), inventory);
-        if (columns.errors.isEmpty()) {
-            for (DeviceSheet.Row row : sheet.rows) {
+        if (columns.errors().isEmpty()) {
+            for (DeviceSheet.Row row : sheet.rows()) {
                 rows.put(row.line(), row);
                 names.add(columns.cell(row, TargetFields.NAME), columns.cell(row, TargetFields.SITE));
             }
-            sheet.rows.forEach(row -> row(row.line(), Maps.transformValues(columns.of(row), row::cell)));
+            sheet.rows().forEach(row -> row(row.line(), Maps.transformValues(columns.of(row), row::cell)));
         }
     }
 
+    List<Device> devices() {
+        return Collections.unmodifiableList(devices);
+    }
+
+    int skipped() {
+        return skipped;
+    }
+
     void requireDevices() {
-        if (!columns.errors.isEmpty()) {
-            throw Faults.unreadable(String.join("; ", columns.errors));
+        if (!columns.errors().isEmpty()) {
+            throw Faults.unreadable(String.join("; ", columns.errors()));
         }
         if (devices.isEmpty() && faults().isEmpty()) {
             throw Faults.unreadable("the file has no devices" + (skipped > 0 ? " with an address" : ""));

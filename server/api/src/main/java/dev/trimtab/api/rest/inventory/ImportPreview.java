@@ -15,17 +15,17 @@ final class ImportPreview {
         ObjectNode json = plan.addCounts(Json.object());
         Map<Integer, String> fields = table.columns.fields();
         ArrayNode columns = json.putArray("columns");
-        for (int i = 0; i < sheet.header.size(); i++) {
+        for (int i = 0; i < sheet.header().size(); i++) {
             columns.addObject()
                     .put("heading", sheet.title(i))
                     .put("key", key(sheet, i))
                     .put("field", fields.getOrDefault(i, TargetFields.IGNORE));
         }
         ArrayNode rows = json.putArray("rows");
-        sheet.samples.forEach(cells -> cells.forEach(rows.addObject().putArray("cells")::add));
+        sheet.samples().forEach(cells -> cells.forEach(rows.addObject().putArray("cells")::add));
         json.putArray("targets").addAll(plan.newTargets());
         ArrayNode faults = json.putArray("faults");
-        table.columns.errors.forEach(faults::add);
+        table.columns.errors().forEach(faults::add);
         sheet.faults().messages().forEach(faults::add);
         return DeviceListDto.of(json);
     }
@@ -33,7 +33,10 @@ final class ImportPreview {
     private static String key(DeviceSheet sheet, int column) {
         String title = sheet.title(column);
         return title.matches("[^,=]+")
-                        && sheet.header.stream().filter(title::equalsIgnoreCase).count() == 1
+                        && sheet.header().stream()
+                                        .filter(title::equalsIgnoreCase)
+                                        .count()
+                                == 1
                 ? title
                 : Headings.position(column);
     }

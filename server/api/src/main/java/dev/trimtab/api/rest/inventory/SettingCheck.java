@@ -44,7 +44,7 @@ record SettingCheck(DeviceSheet sheet, Inventory inventory, boolean usesNetconf)
     }
 
     private Optional<String> other(String field, List<String> values) {
-        LeafType type = sheet.headings.fields().leaf(field).orElseThrow().type();
+        LeafType type = sheet.headings().fields().leaf(field).orElseThrow().type();
         return type.resolved().base() == LeafType.Base.ENUMERATION
                 ? unless(
                         values.stream().anyMatch(one -> type.takes(one.toLowerCase(Locale.ROOT))),
@@ -55,13 +55,13 @@ record SettingCheck(DeviceSheet sheet, Inventory inventory, boolean usesNetconf)
     private boolean arePorts(List<String> values) {
         return values.stream().anyMatch(one -> one.matches("\\d[^/]*"))
                 && values.stream().noneMatch(one -> OTHER_PORTS.contains(one) || (one.equals("22") && !usesNetconf))
-                && sheet.header.stream().noneMatch(heading -> heading.matches("(?i)snmp.*|community"));
+                && sheet.header().stream().noneMatch(heading -> heading.matches("(?i)snmp.*|community"));
     }
 
     private boolean knowsAllColumns() {
-        return IntStream.range(0, sheet.header.size())
-                .allMatch(i -> sheet.header.get(i).isEmpty()
-                        || sheet.headings.meaning(sheet.header.get(i), i).isPresent());
+        return IntStream.range(0, sheet.header().size())
+                .allMatch(i -> sheet.header().get(i).isEmpty()
+                        || sheet.headings().meaning(sheet.header().get(i), i).isPresent());
     }
 
     private static Optional<String> unless(boolean fits, String objection) {

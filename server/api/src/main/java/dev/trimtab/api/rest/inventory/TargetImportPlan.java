@@ -47,7 +47,7 @@ final class TargetImportPlan {
 
     TargetImportPlan(DeviceTable table) {
         this.table = table;
-        fields = table.sheet.headings.fields();
+        fields = table.sheet.headings().fields();
         defaults = table.options.defaults();
         updates = table.options.updates();
     }
@@ -59,7 +59,7 @@ final class TargetImportPlan {
                     endpoint(connection.path(TargetFields.ADDRESS), connection.path("port")),
                     match.instance().path().parent().elements().getLast().keys().getOrDefault(TargetFields.NAME, ""));
         }
-        for (DeviceTable.Device device : table.devices) {
+        for (DeviceTable.Device device : table.devices()) {
             JsonNode observes = defaults.get(TargetFields.OBSERVE_ONLY);
             if (observes != null
                     && !device.values()
@@ -193,7 +193,7 @@ final class TargetImportPlan {
     /** Turns violations into faults of lines, and leaves those lines out. Returns whether there was one. */
     boolean locate(List<Violation> violations) {
         int before = entries.size();
-        Map<String, DeviceTable.Device> byName = Maps.uniqueIndex(table.devices, DeviceTable.Device::name);
+        Map<String, DeviceTable.Device> byName = Maps.uniqueIndex(table.devices(), DeviceTable.Device::name);
         int depth = TargetOperations.list().elements().size();
         for (Violation violation : violations) {
             List<PathElement> path = violation.path().elements();
@@ -213,11 +213,11 @@ final class TargetImportPlan {
 
     /** Adds the counts and the notes to an answer. */
     ObjectNode addCounts(ObjectNode json) {
-        table.sheet.notes.forEach(json.putArray("notes")::add);
+        table.sheet.notes().forEach(json.putArray("notes")::add);
         return json.put("added", added.size())
                 .put("updated", updated)
-                .put("unchanged", table.devices.size() - added.size() - updated)
-                .put("skipped", table.skipped);
+                .put("unchanged", table.devices().size() - added.size() - updated)
+                .put("skipped", table.skipped());
     }
 
     TargetImportDto summary(ApiChangeDto change) {
@@ -225,7 +225,7 @@ final class TargetImportPlan {
         ObjectNode columns = json.putObject("columns");
         Map<Integer, String> read = table.columns.fields();
         read.forEach((column, field) -> columns.put(table.sheet.title(column), field));
-        IntStream.range(0, table.sheet.header.size())
+        IntStream.range(0, table.sheet.header().size())
                 .filter(column -> !read.containsKey(column))
                 .mapToObj(table.sheet::title)
                 .forEach(json.putArray("ignored")::add);

@@ -100,7 +100,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
         if (name != null) {
             if (file.length > 0
                     || query.text("sheet") != null
-                    || !sheet.headings.mapped().isEmpty()) {
+                    || !sheet.headings().mapped().isEmpty()) {
                 throw Json.malformed("the name of one target excludes a file, a sheet and columns");
             }
             sheet.readOne(name, query.text("address", ""));

@@ -49,7 +49,7 @@ final class DeviceTableTest {
         DeviceTable table = read(file);
 
         assertThat(table.faults().messages()).isEmpty();
-        assertThat(table.devices)
+        assertThat(table.devices())
                 .map(one -> (one.name() + new TreeMap<>(one.values())).replace("\"", ""))
                 .containsExactly(devices.split(" \\+ ", -1));
     }

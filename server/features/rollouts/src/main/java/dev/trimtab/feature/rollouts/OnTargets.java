@@ -197,7 +197,8 @@ abstract class OnTargets implements Subject {
 
     @Override
     public String title() {
-        return poll.order().title();
+        Order order = poll.order();
+        return order.comment().isEmpty() ? order.title() : order.comment();
     }
 
     @Override
@@ -267,8 +268,7 @@ abstract class OnTargets implements Subject {
     }
 
     Result commit(List<Effect.Write> writes, String comment, ObjectNode answer) {
-        String why = poll.order().comment();
-        return commit(writes, 0, why.isEmpty() ? comment : comment + ": " + why, answer);
+        return commit(writes, 0, comment, answer);
     }
 
     private Result commit(List<Effect.Write> writes, long undone, String comment, ObjectNode answer) {

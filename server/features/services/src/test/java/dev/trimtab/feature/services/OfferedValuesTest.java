@@ -45,6 +45,16 @@ class OfferedValuesTest {
     }
 
     @Test
+    void offerListsAThousandValues() {
+        offerAndOrder();
+        lab.commit(put("system", ACME, "{'value':'" + "1000:other:1,".repeat(1000) + "20:b:1'}"));
+
+        assertThat(lab.refusal(net("b", "{'vlan':10}")))
+                .contains("is not offered")
+                .hasSizeLessThan(2000);
+    }
+
+    @Test
     void offerNeedsTheLabel() {
         assertThat(lab.refusal(Lab.service("net", TEMPLATE))).contains("needs the label 'pairs'");
     }

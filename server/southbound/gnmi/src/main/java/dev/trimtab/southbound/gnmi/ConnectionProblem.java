@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.grpc.StatusText;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
@@ -46,8 +47,7 @@ final class ConnectionProblem {
                             + settings.connectTimeout().toSeconds() + " s"
                     : place + " takes no connections: nothing listens there, or the network is in the way";
         }
-        String why = status.getDescription() == null ? status.getCode().name() : status.getDescription();
-        return "no connection to " + place + ": " + why;
+        return "no connection to " + place + ": " + StatusText.of(status);
     }
 
     private static boolean isTimeout(@Nullable Throwable cause) {

@@ -7,6 +7,7 @@ import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.grpc.StatusText;
 import dev.trimtab.instruments.trace.Applying;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -212,7 +213,7 @@ final class GnmiBackend implements Backend {
                     && e.getStatus().getCode() == Status.Code.INTERNAL
                     && e.getCause() == null
                     && !OF_TRANSPORT.matcher(reason).find()) {
-                throw new BackendRefusedException(reason);
+                throw new BackendRefusedException(StatusText.of(e.getStatus()));
             }
             throw e;
         }
@@ -494,7 +495,7 @@ final class GnmiBackend implements Backend {
     /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
     static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
-        String reason = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
+        String reason = StatusText.of(status);
         Metadata trailers = e.getTrailers();
         if (status.getCode() == Status.Code.UNAVAILABLE
                 && trailers != null
@@ -522,7 +523,8 @@ final class GnmiBackend implements Backend {
                 new BackendUnavailableException("it is connected, and does not answer in time", true);
             case CANCELLED -> new BackendUnavailableException(reason, true);
             case UNAVAILABLE -> // of a broken connection, or the backend's own answer
-                status.getCause() != null || reason.startsWith("Network closed")
+                status.getCause() != null
+                                || String.valueOf(status.getDescription()).startsWith("Network closed")
                         ? new BackendUnavailableException("the connection has ended before its answer", true)
                         : new BackendUnavailableException(reason);
             case OK, RESOURCE_EXHAUSTED, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);

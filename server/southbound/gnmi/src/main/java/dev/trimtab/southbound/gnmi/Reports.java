@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.GnmiPrefix;
+import dev.trimtab.grpc.StatusText;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Notification;
@@ -20,7 +21,6 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -143,10 +143,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
                     .addKeyValue("reason", status)
                     .log("the backend reports nothing more");
             onEnd.run();
-            follower.failed(
-                    FOR_GOOD.contains(status.getCode()),
-                    Objects.requireNonNullElse(
-                            status.getDescription(), status.getCode().name()));
+            follower.failed(FOR_GOOD.contains(status.getCode()), StatusText.of(status));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The variables and the targets of one instance, for one run of a rule. Not thread-safe. */
 final class InstanceScope implements Bindings {
+    /** Characters of an offer's list in a message. */
+    private static final int LISTED_MAX = 255;
+
     private static final Interner<RenderInput> INSTANCES = Interners.newWeakInterner();
 
     private final Offer offer;
@@ -186,7 +190,7 @@ final class InstanceScope implements Bindings {
             throw new RenderException(
                     name,
                     String.join(":", wanted) + " is not offered; the offer has these " + offered.label() + ": "
-                            + label(offered.label()));
+                            + Ascii.truncate(label(offered.label()), LISTED_MAX, "..."));
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.trimtab.contract.csv;
+package dev.trimtab.contract.table;
 
 import dev.trimtab.contract.fleet.RowDto;
 import dev.trimtab.contract.fleet.RowsDto;
@@ -10,18 +10,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the answer to a question as CSV. A target that was not checked is a row too, so that no reader takes it as fine. Source: RFC 4180. */
-public record RowsCsv(List<String> columns, boolean hasSince) {
+/** The answer to a question as cells, and as CSV. A target that was not checked is a row too, so that no reader takes it as fine. Source: RFC 4180. */
+public record RowsTable(List<String> columns, boolean hasSince) {
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r]");
     private static final Pattern NUMBER = Pattern.compile("-?[\\d.]+");
     private static final Pattern SPECIAL = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$");
 
-    public String header() {
+    public String csvHeader() {
         return line(headings());
     }
 
-    public String lines(RowsDto page) {
-        return cells(page).stream().map(RowsCsv::line).collect(Collectors.joining());
+    public String csvLines(RowsDto page) {
+        return cells(page).stream().map(RowsTable::line).collect(Collectors.joining());
     }
 
     public List<String> headings() {
@@ -50,7 +50,7 @@ public record RowsCsv(List<String> columns, boolean hasSince) {
     }
 
     private static String line(List<String> cells) {
-        return cells.stream().map(RowsCsv::cell).collect(Collectors.joining(",", "", "\r\n"));
+        return cells.stream().map(RowsTable::cell).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     /** A spreadsheet would run a text that looks like a formula. An apostrophe before it stops that. */
