@@ -146,6 +146,16 @@ it('lets a reader compare, but not change or import', async test => {
   assert.equal(await button(page, /^(Change|Import)$/).count(), 0);
 });
 
+it('asks for the CA certificate before it sends a password over gNMI', async () => {
+  const page = await portal.signedIn('add-routers');
+  await page.getByLabel('Address', { exact: true }).fill(`127.0.0.1:${device.at}`);
+  await page.getByLabel('gNMI', { exact: true }).check();
+  await page.getByLabel('User', { exact: true }).fill('noc');
+  await page.getByLabel('Password').fill('secret');
+  await page.getByText('Paste the CA certificate').waitFor();
+  assert.equal(await button(page, 'Connect').isDisabled(), true);
+});
+
 it('offers Commit only when the difference is drawn', async () => {
   const { id } = await portal.request('POST', '/api/v1/change-sets', {});
   const operations = [{ operation: 'update', target: 'north-2', path: `${PORT}/mtu`, value: 2000 }];

@@ -21,6 +21,7 @@ export interface DeviceSource {
 
 const BYTES_MAX = 32 * 1024 * 1024;
 const POLLS = 240;
+const REQUEST_APPROVAL = { Prefer: 'request-approval' };
 
 export function entryOperation(operation: 'create' | 'replace', list: 'credential' | 'target', name: string, value: unknown): Operation {
   const path = formatPath([...['system', `${list}s`].map(step => ({ name: step, keys: {} })), { name: list, keys: { name } }]);
@@ -44,8 +45,8 @@ export class Devices {
     return (await this.http.send<{ model: NewModel; warnings: string[] }>('POST', url('/api/v1/netconf/model'), { body })).body;
   }
 
-  async commit(operation: Operation): Promise<void> {
-    await this.http.send('POST', url('/api/v1/transactions'), { body: { operations: [operation] } });
+  async commit(operation: Operation, comment: string): Promise<void> {
+    await this.http.send('POST', url('/api/v1/transactions'), { body: { operations: [operation], comment }, headers: REQUEST_APPROVAL });
   }
 
   async preview({ file, query }: DeviceSource, signal: AbortSignal): Promise<DeviceList> {
@@ -55,7 +56,7 @@ export class Devices {
 
   /** One transaction of its own: a fleet is too large for a change set. */
   async add({ file, query }: DeviceSource, isDryRun = false): Promise<TargetImport> {
-    const options = isDryRun ? { query: { ...query, 'dry-run': true } } : { query, headers: { Prefer: 'request-approval' } };
+    const options = isDryRun ? { query: { ...query, 'dry-run': true } } : { query, headers: REQUEST_APPROVAL };
     return (await this.http.send<TargetImport>('POST', url('/api/v1/target-imports'), { ...options, body: file })).body;
   }
 

@@ -1,3 +1,4 @@
+import { isLabelValue } from '../model/columns';
 import { Schema } from '../model/schema';
 import { isEmptyType } from '../model/values';
 
@@ -14,7 +15,7 @@ export function controlKind(schema: Schema): ControlKind {
   if (isPicked(schema)) return 'pick';
   if (schema.type === 'boolean' || isEmptyType(schema)) return 'switch';
   if (schema.enum) return 'choice';
-  if (isUrl(schema)) return 'line';
+  if (isUrl(schema) || isLabelValue(schema)) return 'line';
   return (schema.maxLength ?? 0) > LONG_TEXT ? 'lines' : 'line';
 }
 

@@ -37,5 +37,10 @@ export function possibleColumns(list: Schema): Field[] {
 
 function isShort({ name, schema }: Field): boolean {
   const isWhole = schema['x-yang-kind'] === 'leaf';
-  return isWhole && name !== 'description' && schema['x-yang-type'] !== 'binary' && (schema.maxLength ?? 0) <= 255;
+  return isWhole && name !== 'description' && schema['x-yang-type'] !== 'binary' && ((schema.maxLength ?? 0) <= 255 || isLabelValue(schema));
+}
+
+/** It may hold a long list, but is usually one word. */
+export function isLabelValue(schema: Schema): boolean {
+  return !!schema['x-yang-path']?.endsWith('/label/value');
 }

@@ -13,6 +13,8 @@ import { DriftCard } from './drift-card';
 const LINES_MAX = 3;
 /** A drift check with the same result has no event. */
 const PACE = 5000;
+/** The end of a wave's comment, which only the history needs. */
+const ROLLOUT_ID = / \(change-rollout \w+ for [^()]+\)$/;
 
 /** The address, labels, drift and last changes of a device. Other targets show nothing. */
 @Component({
@@ -55,12 +57,15 @@ export class DeviceCards {
   });
   protected readonly changes = resource({
     params: this.version,
-    loader: ({ abortSignal }) => this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal),
+    loader: async ({ abortSignal }) => {
+      const { transactions } = await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal);
+      return transactions.map(one => ({ ...one, comment: one.comment?.replace(ROLLOUT_ID, '') }));
+    },
   });
 
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.present));
-    refresh(() => this.present.reload(), PACE);
+    refresh(() => this.device() && this.present.reload(), PACE);
   }
 
   protected selectorOf({ name, value }: { name: string; value: string }): string {

@@ -1,6 +1,6 @@
 import { Component, computed, inject, linkedSignal, resource, signal } from '@angular/core';
 import { debounce, form, FormField } from '@angular/forms/signals';
-import { Router, RouterLink } from '@angular/router';
+import { RouterLink } from '@angular/router';
 import { Devices } from '../../api/devices';
 import { Models } from '../../api/models';
 import { Problem } from '../../api/problem';
@@ -33,7 +33,6 @@ export class AddRouters {
   private readonly devices = inject(Devices);
   private readonly api = inject(Models);
   private readonly schemas = inject(Schemas);
-  private readonly router = inject(Router);
   protected readonly onboarding = inject(Onboarding);
   protected readonly attempt = new Attempt();
   protected readonly newLogin = NEW_LOGIN;
@@ -80,6 +79,10 @@ export class AddRouters {
   protected readonly warnings = linkedSignal({ source: this.source, computation: (): Warned | undefined => undefined });
   protected readonly done = signal<{ added: number; updated: number; imports: string[] } | undefined>(undefined);
 
+  /** The request that the last attempt has become. */
+  protected readonly approval = computed(() => Problem.from(this.attempt.failure()).approval);
+  protected readonly isLoginWaiting = computed(() => this.hasNewLogin() && this.routers().length > 0 && !this.onboarding.storedLogin());
+
   protected readonly hasModelColumn = computed(() => !!this.list()?.columns.some(column => column.field === 'model'));
   private readonly model = computed(() => this.answers().model || (this.hasModelColumn() ? '' : (this.match()?.model ?? '')));
   private readonly lacksModel = computed(() => this.routers().length > 0 && !this.model() && !this.hasModelColumn());
@@ -88,13 +91,15 @@ export class AddRouters {
 
   /** Why the guide cannot go on yet. */
   protected readonly obstacle = computed(() => {
-    const [list, { username, password }] = [this.list(), this.answers()];
+    const [list, { username, password, protocol, ca }] = [this.list(), this.answers()];
     if (!this.source()) return this.isFile() ? 'Choose a file.' : 'Enter an address.';
     if (this.preview.isLoading()) return 'Checking…';
     if (!list || this.preview.error() || list.faults.length) return 'Correct the errors in step 1.';
     if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
     if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
-    return list.added && this.hasNewLogin() && !(username && password) ? 'Enter the user and the password.' : '';
+    if (!list.added || !this.hasNewLogin()) return '';
+    if (!username || !password) return 'Enter the user and the password.';
+    return protocol === 'gnmi' && !ca.trim() ? "Paste the CA certificate, or the router's own if it is self-signed." : '';
   });
   protected readonly action = computed(() => {
     const count = this.routers().length;
@@ -112,9 +117,7 @@ export class AddRouters {
   }
 
   protected async add(): Promise<void> {
-    if (await this.attempt.run(() => this.commit())) return;
-    const { approval } = Problem.from(this.attempt.failure());
-    if (approval) await this.router.navigate(['/approvals', approval]);
+    await this.attempt.run(() => this.commit());
   }
 
   private async commit(): Promise<void> {

@@ -27,8 +27,8 @@ export class Onboarding {
   private readonly trials = inject(Trials);
   private readonly configurations = inject(Configurations);
   private readonly fetched = new Map<string, string>();
-  private storedLogin = '';
 
+  readonly storedLogin = signal('');
   readonly step = signal('');
   readonly notes = signal<string[]>([]);
 
@@ -54,7 +54,7 @@ export class Onboarding {
 
   /** gNMI names a device's modules, but has no way to download them. */
   async matchingModel(answers: Answers, routers: NewDevice[]): Promise<{ model: string; reason: string }> {
-    const { router, modules } = await this.probe(answers, routers, []);
+    const { router, modules } = await this.probe(answers, routers, [], true);
     const [best] = (await this.models.list())
       .filter(model => model.name !== SYSTEM)
       .map(({ name, version, modules: all }) => {
@@ -76,13 +76,14 @@ export class Onboarding {
   async prepare(answers: Answers, routers: NewDevice[], keys: KeyResult[], fetchesModel: boolean): Promise<Answers> {
     // A list with a stored login and a known model can be added while its routers are offline.
     if (!routers.length || (answers.source === 'file' && !hasNewLogin(answers) && !fetchesModel)) return answers;
-    const { router } = await this.probe(answers, routers, keys);
+    const { router } = await this.probe(answers, routers, keys, fetchesModel);
     let { credentials } = answers;
     if (hasNewLogin(answers)) {
       const login = await this.newLogin(answers, router, keys);
-      await this.devices.commit(login.operation);
-      if (!this.storedLogin) this.note(`The login is stored as the credentials ${login.name}.`);
-      credentials = this.storedLogin = login.name;
+      await this.devices.commit(login.operation, `Store the credentials ${login.name}`);
+      if (!this.storedLogin()) this.note(`The login is stored as the credentials ${login.name}.`);
+      credentials = login.name;
+      this.storedLogin.set(login.name);
     }
     const model = fetchesModel ? await this.fetchModel(router, credentials, answers.modules) : answers.model;
     return { ...answers, credentials, model };
@@ -93,7 +94,12 @@ export class Onboarding {
   }
 
   /** Finds a router that accepts the login. Nothing is stored. */
-  private async probe(answers: Answers, routers: NewDevice[], keys: KeyResult[]): Promise<{ router: NewDevice; modules: string[] }> {
+  private async probe(
+    answers: Answers,
+    routers: NewDevice[],
+    keys: KeyResult[],
+    needsModel: boolean,
+  ): Promise<{ router: NewDevice; modules: string[] }> {
     const anyModel = (await this.models.list()).find(one => one.name !== SYSTEM);
     const login = hasNewLogin(answers) ? await this.newLogin(answers, routers[0], keys) : undefined;
     const silent = new Set(keys.filter(one => one.failure).map(one => one.name));
@@ -108,17 +114,20 @@ export class Onboarding {
         modules = [],
       } = await this.trials.connection(router.name, { protocol: 'gnmi' }, login ? [login.operation, target] : [target]);
       // Where a new target needs an approval, the server tests nothing.
-      if (outcome === 'ok' || (outcome === 'not-tried' && answers.model)) return { router, modules };
+      if (outcome === 'not-tried' && needsModel) {
+        throw Problem.local('New routers need a review here, and are not contacted before it. Choose their model yourself.');
+      }
+      if (outcome === 'ok' || outcome === 'not-tried') return { router, modules };
       failures.push(message);
     }
-    throw Problem.local(failures.join(' '));
+    throw Problem.local([...new Set(failures)].join(' '));
   }
 
   private async newLogin({ username, password, ca, protocol }: Answers, router: NewDevice, keys: KeyResult[]) {
-    const name = this.storedLogin || freeName(router.name, await this.logins());
+    const name = this.storedLogin() || freeName(router.name, await this.logins());
     const hosts = keys.flatMap(one => one.key?.['known-hosts'].trim() ?? []).join('\n');
     const files = { username, password, known_hosts: hosts || undefined, 'ca.crt': (protocol === 'gnmi' && ca) || undefined };
-    return { name, operation: entryOperation(this.storedLogin ? 'replace' : 'create', 'credential', name, { files }) };
+    return { name, operation: entryOperation(this.storedLogin() ? 'replace' : 'create', 'credential', name, { files }) };
   }
 
   private async fetchModel(router: NewDevice, credentials: string, modules: string): Promise<string> {

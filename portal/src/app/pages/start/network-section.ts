@@ -53,7 +53,7 @@ import { syncWord } from '../../ui/sync';
       <h2>{{ withFigures().length ? 'Other targets' : 'Targets' }}</h2>
       <ul class="others">
         @for (kind of others(); track $index) {
-          <li class="card">
+          <li class="card" [class.many]="kind.count > 4">
             <h3>{{ kind.name }}</h3>
             <tt-shares [shares]="kind.shares" />
             <p class="row names">
@@ -99,6 +99,9 @@ import { syncWord } from '../../ui/sync';
     .others {
       grid-template-columns: repeat(auto-fit, minmax(min(100%, 220px), 1fr));
     }
+    .many {
+      grid-column: 1 / -1;
+    }
     .names {
       gap: 2px 12px;
       margin-top: 6px;
@@ -121,7 +124,11 @@ export class NetworkSection {
     })),
   );
   protected readonly withFigures = computed(() => this.named().filter(kind => kind.figures.length));
-  protected readonly others = computed(() => this.named().filter(kind => !kind.figures.length));
+  protected readonly others = computed(() =>
+    this.named()
+      .filter(kind => !kind.figures.length)
+      .sort((one, other) => other.count - one.count),
+  );
 
   /** A target with neither a backend nor anything to count. */
   protected isBlank({ sync, figures }: Kind['targets'][number]): boolean {

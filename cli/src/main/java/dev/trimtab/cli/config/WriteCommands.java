@@ -26,7 +26,8 @@ public final class WriteCommands {
                 "Writes a value.",
                 "Example: trimtab set --target acme '/traffic-class[traffic-class-id=gold]' '{\"qci\": 4, \"arp\": 2}'",
                 "Many:    trimtab set -l region=north '/interfaces/interface[name=*]/config/mtu' 9000",
-                "Put -- before a VALUE that begins with a hyphen. A JSON member that is null is deleted.");
+                "Put -- before a VALUE that begins with a hyphen. A JSON member that is null is deleted.",
+                "'trimtab diff' previews a set, as --dry-run does.");
         var targets = set.targets();
         var value = set.options(new ValueArguments(set.terminal()));
         changes(set, api -> value.request(api, targets));

@@ -17,7 +17,7 @@ final class WaveOptions {
 
     @Option(
             names = "--after",
-            paramLabel = "NAME",
+            paramLabel = "TEXT",
             description = "with --selector: only the targets after this name; continues after a stop")
     private String after = "";
 

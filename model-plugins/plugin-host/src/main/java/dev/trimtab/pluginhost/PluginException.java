@@ -1,6 +1,6 @@
 package dev.trimtab.pluginhost;
 
-import dev.trimtab.grpc.StatusText;
+import dev.trimtab.grpc.StatusReason;
 import io.grpc.StatusRuntimeException;
 
 /** A plugin that cannot be used, and why: a sentence for the operator who installed it. */
@@ -20,6 +20,6 @@ public final class PluginException extends RuntimeException {
             cause = cause.getCause();
         }
         String reason = cause == null ? "" : " (" + cause.getMessage() + ")";
-        return new PluginException(what + ": " + StatusText.of(failed.getStatus()) + reason, failed);
+        return new PluginException(what + ": " + StatusReason.of(failed.getStatus()) + reason, failed);
     }
 }

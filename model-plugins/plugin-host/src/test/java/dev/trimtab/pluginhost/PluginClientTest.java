@@ -72,7 +72,7 @@ class PluginClientTest {
     void processThatIsNoPluginIsReported() throws IOException {
         var channel = process.serve(new ModelPluginGrpc.ModelPluginImplBase() {});
 
-        assertRefused(PluginClient.DEFAULT, channel, "Method not found");
+        assertRefused(PluginClient.DEFAULT, channel, "does not support this request");
     }
 
     @Test

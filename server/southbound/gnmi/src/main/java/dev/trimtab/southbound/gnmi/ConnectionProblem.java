@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.grpc.StatusText;
+import dev.trimtab.grpc.StatusReason;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
@@ -47,7 +47,7 @@ final class ConnectionProblem {
                             + settings.connectTimeout().toSeconds() + " s"
                     : place + " takes no connections: nothing listens there, or the network is in the way";
         }
-        return "no connection to " + place + ": " + StatusText.of(status);
+        return "no connection to " + place + ": " + StatusReason.of(status);
     }
 
     private static boolean isTimeout(@Nullable Throwable cause) {

@@ -4,7 +4,7 @@ import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.grpc.StatusText;
+import dev.trimtab.grpc.StatusReason;
 import dev.trimtab.model.Path;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.v1.ActionsGrpc;
@@ -66,7 +66,7 @@ record GnmiActions(GnmiConnection connection) {
                     .contains(e.getStatus().getCode());
             throw new Failure.ActionFailed(
                             "action " + request.getAction() + " failed at the adapter, and may have taken effect: "
-                                    + StatusText.of(e.getStatus()),
+                                    + StatusReason.of(e.getStatus()),
                             isUnanswered)
                     .asException();
         }

@@ -7,7 +7,7 @@ import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.grpc.StatusText;
+import dev.trimtab.grpc.StatusReason;
 import dev.trimtab.instruments.trace.Applying;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -213,7 +213,7 @@ final class GnmiBackend implements Backend {
                     && e.getStatus().getCode() == Status.Code.INTERNAL
                     && e.getCause() == null
                     && !OF_TRANSPORT.matcher(reason).find()) {
-                throw new BackendRefusedException(StatusText.of(e.getStatus()));
+                throw new BackendRefusedException(StatusReason.of(e.getStatus()));
             }
             throw e;
         }
@@ -495,7 +495,7 @@ final class GnmiBackend implements Backend {
     /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
     static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
         Status status = e.getStatus();
-        String reason = StatusText.of(status);
+        String reason = StatusReason.of(status);
         Metadata trailers = e.getTrailers();
         if (status.getCode() == Status.Code.UNAVAILABLE
                 && trailers != null

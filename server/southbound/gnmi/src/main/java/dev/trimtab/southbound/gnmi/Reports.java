@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.codec.CodecException;
 import dev.trimtab.codec.GnmiPrefix;
-import dev.trimtab.grpc.StatusText;
+import dev.trimtab.grpc.StatusReason;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Notification;
@@ -143,7 +143,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
                     .addKeyValue("reason", status)
                     .log("the backend reports nothing more");
             onEnd.run();
-            follower.failed(FOR_GOOD.contains(status.getCode()), StatusText.of(status));
+            follower.failed(FOR_GOOD.contains(status.getCode()), StatusReason.of(status));
         }
     }
 

@@ -6,21 +6,24 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Says why a call failed: in the peer's own words where it gave any, and without gRPC's terms. */
-public final class StatusText {
+public final class StatusReason {
     private static final Pattern CONNECTION_LOST = Pattern.compile(
             "io exception|Network closed|Keepalive failed|(Subc|C)hannel (shutdown|closed)|channel closed|.{0,40}(RST_STREAM|GOAWAY)");
 
     private static final Pattern TIMEOUT = Pattern.compile("(?i)deadline|context timed out");
 
+    private static final Pattern UNKNOWN_METHOD = Pattern.compile("Method (not found: \\S+|\\S+ is unimplemented)");
+
     /** Servers in Go put this before an error that they pass on. */
     private static final Pattern GO_PREFIX = Pattern.compile("rpc error: code = \\w+ desc = ");
 
-    private StatusText() {}
+    private StatusReason() {}
 
     public static String of(Status status) {
         String text =
                 GO_PREFIX.matcher(Objects.toString(status.getDescription(), "")).replaceAll("");
         if (text.isBlank()
+                || UNKNOWN_METHOD.matcher(text).matches()
                 || (status.getCode() == Status.Code.DEADLINE_EXCEEDED
                         && TIMEOUT.matcher(text).find())) {
             return of(status.getCode());

@@ -6,7 +6,7 @@ import io.grpc.Status;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StatusTextTest {
+class StatusReasonTest {
     @ParameterizedTest
     @CsvSource({
         "UNAVAILABLE, io exception, the connection failed or was closed",
@@ -18,6 +18,7 @@ class StatusTextTest {
         "ABORTED, no VRF INTERNAL: add it, no VRF INTERNAL: add it"
     })
     void keepsOnlyThePeersOwnWords(Status.Code code, String description, String text) {
-        assertThat(StatusText.of(code.toStatus().withDescription(description))).isEqualTo(text);
+        assertThat(StatusReason.of(code.toStatus().withDescription(description)))
+                .isEqualTo(text);
     }
 }
