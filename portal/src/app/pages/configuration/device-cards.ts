@@ -13,8 +13,8 @@ import { DriftCard } from './drift-card';
 const LINES_MAX = 3;
 /** A drift check with the same result has no event. */
 const PACE = 5000;
-/** The end of a wave's comment, which only the history needs. */
-const ROLLOUT_ID = / \(change-rollout \w+ for [^()]+\)$/;
+/** The end of a workflow's comment, which only the history needs. */
+const WORKFLOW_INSTANCE = / \(\S+ [0-9a-f]{20} for [^()]+\)$/;
 
 /** The address, labels, drift and last changes of a device. Other targets show nothing. */
 @Component({
@@ -59,7 +59,7 @@ export class DeviceCards {
     params: this.version,
     loader: async ({ abortSignal }) => {
       const { transactions } = await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal);
-      return transactions.map(one => ({ ...one, comment: one.comment?.replace(ROLLOUT_ID, '') }));
+      return transactions.map(one => ({ ...one, comment: one.comment?.replace(WORKFLOW_INSTANCE, '') }));
     },
   });
 
