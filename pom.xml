@@ -998,6 +998,11 @@
       <modules><module>server/features/ci</module></modules>
     </profile>
     <profile>
+      <id>machines</id>
+      <activation><file><exists>server/features/machines/pom.xml</exists></file></activation>
+      <modules><module>server/features/machines</module></modules>
+    </profile>
+    <profile>
       <id>alarms</id>
       <activation><file><exists>server/features/alarms/pom.xml</exists></file></activation>
       <modules><module>server/features/alarms</module></modules>

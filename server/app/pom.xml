@@ -281,6 +281,17 @@
       </dependencies>
     </profile>
     <profile>
+      <id>machines</id>
+      <activation><file><exists>../features/machines/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-machines</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>roc</id>
       <activation><file><exists>../features/roc/pom.xml</exists></file></activation>
       <dependencies>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -293,6 +293,45 @@ install_netconfd() {
     runs netconfd "$folder/venv/bin/python" -c 'import ncclient.manager'
 }
 
+# Unpacks Debian's packages, with those that they need and the machine lacks, into the folder NAME: unpack NAME PACKAGE...
+unpack() {
+    need "$1" apt-get || return 1
+    local package archives=$work/archives-$1
+    local get=(apt-get install -y --download-only --reinstall --no-install-recommends -o Debug::NoLocking=true -o "Dir::Cache::archives=$archives" "${@:2}")
+    mkdir -p "$archives/partial"
+    logged "${get[@]}" || { logged apt-get update && logged "${get[@]}"; } || { cannot "$1" "apt-get did not get it, see $log"; return 1; }
+    rm -rf "${tools:?}/$1"
+    for package in "$archives"/*.deb; do
+        dpkg-deb -x "$package" "$tools/$1" || return 1
+    done
+}
+
+# With it comes iPXE, which the management server's playbook copies.
+install_cloud-init() {
+    unpack cloud-init cloud-init ipxe || return 1
+    printf '#!/bin/sh\nPYTHONPATH="%s/usr/lib/python3/dist-packages" exec /usr/bin/python3 "%s/usr/bin/cloud-init" "$@"\n' \
+        "$tools/cloud-init" "$tools/cloud-init" > "$work/cloud-init"
+    chmod +x "$work/cloud-init"
+    mv -f "$work/cloud-init" "$tools/bin/cloud-init"
+    runs cloud-init "$tools/bin/cloud-init" --version
+}
+
+# With it come firmware, a kernel and BusyBox for its guests.
+install_qemu() {
+    local folder=$tools/qemu kernel
+    need qemu apt-get && logged apt-get update || return 1
+    kernel=$(apt-cache depends linux-image-cloud-amd64 | awk '/Depends/ { print $2 }')
+    unpack qemu qemu-system-x86 qemu-system-common qemu-system-data seabios ipxe-qemu ovmf busybox-static "$kernel" || return 1
+    cat > "$work/qemu" << SCRIPT
+#!/bin/sh
+export LD_LIBRARY_PATH="$folder/usr/lib/x86_64-linux-gnu:$folder/lib/x86_64-linux-gnu" QEMU_MODULE_DIR="$folder/usr/lib/x86_64-linux-gnu/qemu"
+exec "$folder/usr/bin/qemu-system-x86_64" -L "$folder/usr/share/qemu" -L "$folder/usr/share/seabios" -L "$folder/usr/lib/ipxe/qemu" "\$@"
+SCRIPT
+    chmod +x "$work/qemu"
+    mv -f "$work/qemu" "$tools/bin/qemu"
+    runs qemu "$tools/bin/qemu" --version
+}
+
 install_netconf-testtool() {
     local folder=$tools/netconf-testtool
     rm -rf "$folder"
@@ -425,7 +464,7 @@ version_of() {
         netconfd) echo $NETCONFD ;;
         netconf-testtool) echo $TESTTOOL ;;
         osmo-auc-gen) echo $OSMOCORE ;;
-        yanglint | chromium | prometheus | umoci) echo distribution ;;
+        yanglint | chromium | prometheus | umoci | cloud-init | qemu) echo distribution ;;
     esac
 }
 
@@ -446,11 +485,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

@@ -30,6 +30,7 @@ class LibraryTest {
             strings = {
                 "device-onboarding",
                 "new-site",
+                "install-cluster",
                 "register-cluster",
                 "rolling-change",
                 "rollout",

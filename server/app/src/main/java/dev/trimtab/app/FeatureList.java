@@ -10,6 +10,7 @@ import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
 import dev.trimtab.feature.loops.LoopsFeature;
+import dev.trimtab.feature.machines.MachinesFeature;
 import dev.trimtab.feature.roc.RocFeature;
 import dev.trimtab.feature.rollouts.RolloutsFeature;
 import dev.trimtab.feature.services.ServicesFeature;
@@ -70,6 +71,7 @@ public final class FeatureList {
                 p -> new RolloutsFeature(
                         p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()::templateVersions),
                 p -> new CiFeature(p.workflows(), access),
+                p -> new MachinesFeature(p.kernel()),
                 p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.base().backends(), p.backendService()),
                 p -> new SimsFeature(
                         p.kernel(),

@@ -41,6 +41,7 @@ final class NetBoxTranslation implements Translation {
                     "It is for network boot and host configuration, not for NetBox.",
                     "boot",
                     "boot-image",
+                    "install-disk",
                     "bmc",
                     "dhcp",
                     "dhcp6",

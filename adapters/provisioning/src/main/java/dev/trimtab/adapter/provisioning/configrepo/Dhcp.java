@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 
 /** A site's DHCP reservations and network boot, for dnsmasq. The model's types keep commas and quotes out of every value. */
 final class Dhcp {
-    private static final int OPTION_BYTES_MAX = 254;
+    /** iPXE fills in the address of the DHCP server, and its own MAC address. */
+    private static final String GATE = "http://${netX/next-server}/trimtab/ipxe/${netX/mac:hexhyp}";
+
     private static final int IPV6_LENGTH_MIN = 64;
     private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
 
@@ -59,7 +61,7 @@ final class Dhcp {
         }
         List<String> boot = boots.values().stream().flatMap(List::stream).toList();
         if (boot.stream().anyMatch(line -> line.startsWith("dhcp-boot="))) {
-            lines.addAll(List.of("", "enable-tftp", "tftp-root=/srv/tftp", "dhcp-userclass=set:ipxe,iPXE"));
+            lines.addAll(List.of("", "enable-tftp", "tftp-root=/srv/tftp", "dhcp-userclass=set:ipxe,iPXE", "dhcp-match=set:bios,option:client-arch,0"));
         }
         lines.addAll(boot);
         if (!reservations.isEmpty()) {
@@ -123,7 +125,7 @@ final class Dhcp {
                     .map(zone -> host.name() + "." + zone)
                     .orElse(host.fullName());
             String ip = Site.Family.IPV6.has(address.ip()) ? "[" + address.ip() + "]" : tag + address.ip();
-            macs(host, each)
+            macs(host, each).reduce((some, more) -> some + "," + more)
                     .filter(_ -> isServed(address.prefix()))
                     .ifPresent(mac -> lines.add("dhcp-host=" + mac + "," + ip + (each.isBmc() ? "" : "," + name)));
         }
@@ -131,40 +133,35 @@ final class Dhcp {
     }
 
     /** A bond asks with the address of one of its ports, and a machine boots from any of them. dnsmasq takes several for one host. */
-    private static Optional<String> macs(Host host, Interface each) {
+    static Stream<String> macs(Host host, Interface each) {
         Stream<Interface> ports = host.interfaces().stream()
                 .filter(port -> port.node().optionalText("bond").equals(Optional.of(each.name())));
         return Stream.concat(Stream.of(each), ports)
-                .flatMap(one -> one.mac().stream())
-                .reduce((some, more) -> some + "," + more);
+                .flatMap(one -> one.mac().stream());
     }
 
+    /** DHCP names only the boot gate, never an installer. So no version of this file installs a machine. */
     private static List<String> boot(Site site, ConfigNode type, String tag) {
-        return switch (type.key("boot")) {
-            case "ipxe" ->
-                image(site, type, "installer")
-                        .map(url -> List.of(
-                                "dhcp-boot=tag:" + tag + ",tag:!ipxe,"
-                                        + site.services().key("ipxe-file"),
-                                "dhcp-boot=tag:" + tag + ",tag:ipxe," + url))
-                        .orElse(List.of());
-            case "onie" ->
-                image(site, type, "switch-image")
-                        .map(url -> List.of("dhcp-option=tag:" + tag + ",114,\"" + url + "\""))
-                        .orElse(List.of());
-            default -> List.of();
-        };
+        if (!InstallPlan.hasInstaller(site, type)) {
+            return List.of();
+        }
+        return type.key("boot").equals("onie") ? onie(site, tag) : ipxe(site.services(), tag);
     }
 
-    private static Optional<String> image(Site site, ConfigNode type, String ofSite) {
-        boolean isOwn = type.has("boot-image");
-        ConfigNode owner = isOwn ? type : site.services();
-        String leaf = isOwn ? "boot-image" : ofSite;
-        Optional<String> url = owner.optionalText(leaf);
-        if (url.isPresent() && url.get().length() > OPTION_BYTES_MAX) {
-            owner.notSent(leaf, "A DHCP option holds at most " + OPTION_BYTES_MAX + " characters.");
-            return Optional.empty();
-        }
-        return url;
+    private static List<String> ipxe(ConfigNode services, String tag) {
+        String file = services.key("ipxe-file");
+        String forBios = services.optionalText("ipxe-bios-file").orElse(file.endsWith(".efi") ? "undionly.kpxe" : file);
+        return List.of(
+                "dhcp-boot=tag:" + tag + ",tag:!ipxe,tag:!bios," + file,
+                "dhcp-boot=tag:" + tag + ",tag:!ipxe,tag:bios," + forBios,
+                "dhcp-boot=tag:" + tag + ",tag:ipxe," + GATE);
+    }
+
+    private static List<String> onie(Site site, String tag) {
+        return site.prefixes().stream()
+                .filter(prefix -> prefix.cidr().bits() == Integer.SIZE)
+                .flatMap(prefix -> site.managementAddress(prefix).filter(Site.Family.IPV4::has).stream()
+                        .map(ip -> "dhcp-option=tag:" + tag + ",tag:net-" + prefix.name() + ",114,\"http://" + ip + "/trimtab/onie\""))
+                .toList();
     }
 }

@@ -43,13 +43,19 @@ final class Netplan {
 
     static void write(Site site, Output output) throws UntranslatableException {
         for (Host host : site.hosts()) {
-            if (!APPLIANCES.matcher(host.role()).matches()) {
-                new Netplan(site, host).write(output);
+            Optional<ObjectNode> file = of(site, host);
+            if (file.isPresent()) {
+                output.commented("netplan/" + host.name() + ".yaml", YamlText.of(file.get()));
             }
         }
     }
 
-    private void write(Output output) throws UntranslatableException {
+    /** A host's file; empty if it has nothing to configure. */
+    static Optional<ObjectNode> of(Site site, Host host) {
+        return APPLIANCES.matcher(host.role()).matches() ? Optional.empty() : new Netplan(site, host).file();
+    }
+
+    private Optional<ObjectNode> file() {
         host.type()
                 .ifPresent(type -> type.entries("interface", "name").stream()
                         .filter(port -> port.key("type").equals(BOND))
@@ -71,9 +77,7 @@ final class Netplan {
                 network.putObject(section.getKey()).setAll(section.getValue());
             }
         }
-        if (network.size() > 1) {
-            output.commented("netplan/" + host.name() + ".yaml", YamlText.of(file));
-        }
+        return network.size() > 1 ? Optional.of(file) : Optional.empty();
     }
 
     private static boolean isVlan(Interface each) {

@@ -279,14 +279,17 @@ final class Site {
 
     /** The DNS servers for the hosts of a prefix: the management server, or without one the forwarders. */
     List<String> nameServers(Prefix prefix) {
+        return managementAddress(prefix).map(List::of).orElseGet(() -> services().texts("dns-forwarder"));
+    }
+
+    /** Where the hosts of a prefix reach the management server. */
+    Optional<String> managementAddress(Prefix prefix) {
         return managementServer()
                 .flatMap(server -> server.addresses()
                         .filter(address -> address.prefix().equals(prefix))
                         .map(Address::ip)
                         .findFirst()
                         .or(() -> server.ip(Family.of(prefix.cidr().address())))
-                        .or(server::ip))
-                .map(List::of)
-                .orElseGet(() -> services().texts("dns-forwarder"));
+                        .or(server::ip));
     }
 }

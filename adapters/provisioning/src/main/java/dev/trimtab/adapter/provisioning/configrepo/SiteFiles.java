@@ -33,6 +33,7 @@ final class SiteFiles implements Translation {
         Netplan.write(site, output);
         if (!site.prefixes().isEmpty()) {
             Dhcp.write(site, output);
+            BootFiles.write(site, output);
         }
         Dns.write(site, countsSerials, output);
         for (ConfigNode cluster : site.clusters()) {

@@ -1,0 +1,184 @@
+"""The boot gate: serves an installer only after Trimtab has used up the machine's request.
+
+It keeps no state. Whatever fails, the machine boots from its disk.
+"""
+
+import argparse
+import hashlib
+import json
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from http.client import HTTPException
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.error import HTTPError
+from urllib.parse import quote
+from urllib.request import Request, urlopen
+
+TIMEOUT_SECONDS = 20
+ANSWER_BYTES_MAX = 65536
+WORD = "([a-z0-9-]{1,64})"
+REPORT = re.compile(r"^( +url: )http://trimtab\.invalid/report$", re.MULTILINE)
+# After a success, UEFI firmware would show its menu and not try the disk.
+BOOT_FROM_DISK = "#!ipxe\necho Trimtab: no installation\nexit 1\n"
+
+
+class RefusedError(Exception):
+    """Trimtab has said no, or the files have no such machine."""
+
+
+FAILURES = (RefusedError, OSError, HTTPException, ValueError, KeyError)
+
+
+@dataclass(frozen=True)
+class Machine:
+    """What installs a machine: an image, or a script with its user data."""
+
+    name: str
+    image: str = ""
+    script: str = ""
+    user_data: str = ""
+
+    def fingerprint(self) -> str:
+        return hashlib.sha256((self.image + self.script + self.user_data).encode()).hexdigest()
+
+
+@dataclass(frozen=True)
+class Site:
+    """A site's generated files, and its actions at Trimtab."""
+
+    url: str
+    target: str
+    name: str
+    files: Path
+    token_file: Path
+
+    def find(self, boot: str, mac: str) -> Machine:
+        for line in (self.files / "machines").read_text("utf-8").splitlines():
+            name, kind, macs, *image = line.split()
+            if kind == boot and mac in macs.split(","):
+                return Machine(name, image[0]) if image else self.autoinstall(name)
+        raise RefusedError(f"no machine boots by {boot} from {mac}")
+
+    def autoinstall(self, name: str) -> Machine:
+        script, user_data = ((self.files / f"{name}.{kind}").read_text("utf-8") for kind in ("ipxe", "user-data"))
+        return Machine(name, script=script, user_data=user_data)
+
+    def claim(self, boot: str, mac: str) -> tuple[Machine, str]:
+        """Uses up the request of the machine with this port, and returns the machine and its token."""
+        mac = mac.lower().replace("-", ":")
+        machine = self.find(boot, mac)
+        output = self.call(machine.name, "claim", {"mac-address": mac, "fingerprint": machine.fingerprint()})
+        return machine, output["token"]
+
+    def call(self, machine: str, action: str, body: dict[str, str]) -> dict[str, str]:
+        path = quote(f"/site[name={self.name}]/device[name={machine}]/installation/{action}")
+        request = Request(
+            f"{self.url.rstrip('/')}/api/v1/targets/{self.target}/actions?path={path}",
+            json.dumps(body).encode(),
+            {"Content-Type": "application/json", "Accept": "application/json"},
+        )
+        request.add_unredirected_header("Authorization", f"Bearer {self.token_file.read_text().strip()}")
+        try:
+            with urlopen(request, timeout=TIMEOUT_SECONDS) as answer:
+                return dict(json.loads(answer.read(ANSWER_BYTES_MAX)))
+        except HTTPError as error:
+            if error.code >= 500:
+                raise
+            raise RefusedError(f"{error.code} {error.read(ANSWER_BYTES_MAX).decode()}") from error
+
+
+class Gate(BaseHTTPRequestHandler):
+    """One request from Nginx. Neither HEAD nor a browser uses up an installation."""
+
+    timeout = TIMEOUT_SECONDS
+    server: "Server"
+
+    def do_GET(self) -> None:
+        self.route({f"ipxe/{WORD}": self.ipxe, "onie": self.onie, f"seed/{WORD}/{WORD}/{WORD}/{WORD}": self.seed})
+
+    def do_POST(self) -> None:
+        self.route({f"report/{WORD}/{WORD}": self.report})
+
+    def route(self, routes: dict[str, Callable[..., None]]) -> None:
+        try:
+            for pattern, handler in routes.items():
+                if match := re.fullmatch(f"/trimtab/{pattern}", self.path):
+                    handler(*match.groups())
+                    return
+            self.answer(404)
+        except FAILURES as error:
+            self.log_message("%r", error)
+            if self.path.startswith("/trimtab/ipxe/"):
+                self.answer(200, BOOT_FROM_DISK)
+            else:
+                self.answer(403 if isinstance(error, RefusedError) else 503)
+
+    def ipxe(self, mac: str) -> None:
+        if not self.headers.get("User-Agent", "").startswith("iPXE/"):
+            raise RefusedError("the client is not iPXE")
+        machine, token = self.server.site.claim("ipxe", mac)
+        if machine.image:
+            script = f"set trimtab-report {self.url('report', machine.name, token)}\nchain {machine.image}\n"
+        else:
+            seed = self.url("seed", machine.name, machine.fingerprint(), token)
+            script = f"set trimtab-seed {seed}/\n{machine.script}"
+        self.answer(200, f"#!ipxe\n{script}")
+
+    def onie(self) -> None:
+        if self.headers.get("ONIE-OPERATION") != "os-install":
+            raise RefusedError("the client is not ONIE in its install mode")
+        machine, _ = self.server.site.claim("onie", self.headers.get("ONIE-ETH-ADDR", ""))
+        self.answer(302, location=machine.image)
+
+    def seed(self, name: str, fingerprint: str, token: str, file: str) -> None:
+        """The files of cloud-init's NoCloud source. The only token in them is the one that the client has sent."""
+        machine = self.server.site.autoinstall(name)
+        if machine.fingerprint() != fingerprint:
+            raise RefusedError(f"the files of {name} have changed since its boot")
+        files = {
+            "user-data": REPORT.sub(lambda line: line[1] + self.url("report", name, token), machine.user_data),
+            "meta-data": f"instance-id: trimtab-{name}\n",
+            "vendor-data": "",
+        }
+        self.answer(200 if file in files else 404, files.get(file, ""))
+
+    def report(self, name: str, token: str) -> None:
+        self.server.site.call(name, "report", {"token": token})
+        self.answer(200)
+
+    def url(self, *parts: str) -> str:
+        return f"http://{self.headers['Host']}/trimtab/{'/'.join(parts)}"
+
+    def answer(self, status: int, text: str = "", location: str = "") -> None:
+        body = text.encode()
+        self.send_response_only(status)  # send_response would log the path, with its token
+        self.send_header("Content-Type", "text/plain; charset=utf-8")
+        self.send_header("Content-Length", str(len(body)))
+        self.send_header("Cache-Control", "no-store")
+        if location:
+            self.send_header("Location", location)
+        self.end_headers()
+        self.wfile.write(body)
+
+
+class Server(ThreadingHTTPServer):
+    request_queue_size = 256  # a whole rack boots at once
+
+    def __init__(self, port: int, site: Site) -> None:
+        super().__init__(("127.0.0.1", port), Gate)
+        self.site = site
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    for option in ("--port", "--url", "--target", "--site", "--files", "--token-file"):
+        parser.add_argument(option, required=True)
+    given = parser.parse_args()
+    site = Site(given.url, given.target, given.site, Path(given.files), Path(given.token_file))
+    Server(int(given.port), site).serve_forever()
+
+
+if __name__ == "__main__":
+    main()
