@@ -59,6 +59,7 @@ nav:
           - how-to/connect-a-netconf-device.md
           - how-to/observe-devices.md
           - how-to/operate-many-devices.md
+          - how-to/install-machines.md
           - how-to/deploy-helm-charts.md
       - Run a 5G network:
           - how-to/connect-sd-core.md

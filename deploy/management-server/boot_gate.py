@@ -12,12 +12,14 @@ from dataclasses import dataclass
 from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from threading import Semaphore
 from urllib.error import HTTPError
 from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 TIMEOUT_SECONDS = 20
 ANSWER_BYTES_MAX = 65536
+CALLS = Semaphore(16)  # Trimtab refuses too many actions at once
 WORD = "([a-z0-9-]{1,64})"
 REPORT = re.compile(r"^( +url: )http://trimtab\.invalid/report$", re.MULTILINE)
 # After a success, UEFI firmware would show its menu and not try the disk.
@@ -81,7 +83,7 @@ class Site:
         )
         request.add_unredirected_header("Authorization", f"Bearer {self.token_file.read_text().strip()}")
         try:
-            with urlopen(request, timeout=TIMEOUT_SECONDS) as answer:
+            with CALLS, urlopen(request, timeout=TIMEOUT_SECONDS) as answer:
                 return dict(json.loads(answer.read(ANSWER_BYTES_MAX)))
         except HTTPError as error:
             if error.code >= 500:

@@ -47,6 +47,26 @@ it('shows, prints and exports each view of a site', async () => {
   }
 });
 
+it('requests an installation, and shows how far each machine is', async () => {
+  const call = (action, input) => portal.request('POST', `/provisioning/v1.0.x/sites/site/berlin/device/${action}`, input);
+  const page = await portal.signedIn('targets/sites/site/machines?path=/site[name=berlin]');
+  await page.getByRole('row', { name: /^node1 .*not requested/ }).getByRole('link').click();
+  await page.getByRole('button', { name: 'Install', exact: true }).waitFor();
+  await portal.picture(page, 'machine');
+  await page.getByRole('button', { name: 'Install', exact: true }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Erase disk').first().click();
+  await dialog.getByRole('button', { name: 'Install', exact: true }).click();
+  await dialog.getByText('may erase all its disks').waitFor();
+  await dialog.getByRole('button', { name: 'Close' }).click();
+
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Machines', exact: true }).click();
+  await page.getByRole('row', { name: /^node1 .*Requested by/ }).waitFor();
+  await call('node2/mark-ready', {});
+  await page.getByRole('row', { name: /^node2 .*ready/ }).waitFor();
+  assert.deepEqual(await findings(page, width => portal.picture(page, `machines ${width}`)), []);
+});
+
 it('draws racks and cables as a topology, and the menu stays where it is', async () => {
   const page = await portal.signedIn('targets');
   const start = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Start' });

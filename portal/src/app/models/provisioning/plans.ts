@@ -10,6 +10,7 @@ export interface DeviceType {
   /** A half unit comes as text. */
   height: number | string;
   'full-depth'?: boolean;
+  boot?: string;
 }
 
 interface Host {

@@ -13,15 +13,16 @@ import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
 import { saveFile } from '../../ui/save-file';
 import { EXPORTS } from './exports';
+import { Machines } from './machines';
 import { RackDrawing } from './rack-drawing';
 import { SITE_VIEWS } from './views';
 
 const QUERY = { content: 'config', defaults: true };
 
-/** A committed site for those who build it: racks, cables, addresses and what to buy. Each can be printed and exported. */
+/** A committed site for those who build it: machines, racks, cables, addresses and what to buy. */
 @Component({
   selector: 'tt-site',
-  imports: [Crumbs, Empty, PlaceLink, ProblemNote, RackDrawing, RouterLink, RouterLinkActive],
+  imports: [Crumbs, Empty, Machines, PlaceLink, ProblemNote, RackDrawing, RouterLink, RouterLinkActive],
   templateUrl: './site.html',
   styles: `
     .tabs {
@@ -74,6 +75,7 @@ const QUERY = { content: 'config', defaults: true };
 export class SitePage {
   private readonly configurations = inject(Configurations);
   protected readonly views = SITE_VIEWS;
+  protected readonly exports = EXPORTS;
   readonly target = input.required<string>();
   readonly view = input.required<string>();
   readonly path = input<string>();
@@ -97,6 +99,7 @@ export class SitePage {
     const { site, types } = known;
     return {
       site,
+      types,
       racks: racksOf(site, types),
       cables: cablesOf(site),
       blocks: blocksOf(site).join(' and '),

@@ -29,7 +29,7 @@ final class Autoinstall {
             fi
             [ $# = 1 ] || { echo "Not installed: the machine has $# disks. Set its install-disk." >&2; exit 1; }
             disk=$(readlink -f "$1") && [ -e "/sys/block/${disk##*/}" ] || { echo "Not installed: $1 is no disk." >&2; exit 1; }
-            sed -i "s|path: /dev/trimtab[-]disk|path: $disk|" /autoinstall.yaml
+            sed -i "s|/dev/trimtab[-]disk|$disk|" /autoinstall.yaml
             """;
 
     private Autoinstall() {}

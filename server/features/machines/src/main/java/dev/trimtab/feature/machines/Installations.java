@@ -9,6 +9,7 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.feature.machines.Installation.Phase;
@@ -211,10 +212,18 @@ final class Installations {
         }
     }
 
+    /** Another leader keeps the records from now on. */
+    synchronized void close() {
+        permits.clear();
+        shown.keySet().forEach(target -> kernel.targets().findLoaded(target).ifPresent(view -> show(view, Map.of())));
+    }
+
     private void show(TargetView view, Map<Resource, Installation> machines) {
         List<Edit> edits = new ArrayList<>();
         machines.forEach((id, one) -> edits.add(new Edit.Put(id.path().child("installation"), one.state().toString(), null)));
-        var tree = edits.isEmpty() ? null : TreeEdits.applied(view.model().newOperationalTree().takeSnapshot(), view.model(), edits);
+        var draft = new TreeDraft(view.model().newOperationalTree().takeSnapshot().newModification());
+        TreeEdits.write(draft, view.model(), edits);
+        var tree = edits.isEmpty() ? null : TreeEdits.after(draft.finish());
         kernel.targets().show(view.snapshot().target(), REPORTER, view.model(), tree, kernel.clock().instant());
     }
 }

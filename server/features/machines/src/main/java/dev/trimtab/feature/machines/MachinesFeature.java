@@ -43,4 +43,9 @@ public final class MachinesFeature implements Feature {
     public List<AlarmSource> alarms() {
         return List.of(new OverdueAlarms(installations));
     }
+
+    @Override
+    public void close() {
+        installations.close();
+    }
 }
