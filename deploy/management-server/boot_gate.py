@@ -1,6 +1,6 @@
 """The boot gate: serves an installer only after Trimtab has used up the machine's request.
 
-It keeps no state. Whatever fails, the machine boots from its disk.
+It keeps no state. Whatever fails, Nginx tells the machine to boot from its disk.
 """
 
 import argparse
@@ -22,8 +22,6 @@ ANSWER_BYTES_MAX = 65536
 CALLS = Semaphore(16)  # Trimtab refuses too many actions at once
 WORD = "([a-z0-9-]{1,64})"
 REPORT = re.compile(r"^( +url: )http://trimtab\.invalid/report$", re.MULTILINE)
-# After a success, UEFI firmware would show its menu and not try the disk.
-BOOT_FROM_DISK = "#!ipxe\necho Trimtab: no installation\nexit 1\n"
 
 
 class RefusedError(Exception):
@@ -112,10 +110,7 @@ class Gate(BaseHTTPRequestHandler):
             self.answer(404)
         except FAILURES as error:
             self.log_message("%r", error)
-            if self.path.startswith("/trimtab/ipxe/"):
-                self.answer(200, BOOT_FROM_DISK)
-            else:
-                self.answer(403 if isinstance(error, RefusedError) else 503)
+            self.answer(403 if isinstance(error, RefusedError) else 503)
 
     def ipxe(self, mac: str) -> None:
         if not self.headers.get("User-Agent", "").startswith("iPXE/"):

@@ -38,7 +38,7 @@
     - name: Install the packages, and start nothing yet
       tags: system
       ansible.builtin.apt:
-        name: [bind9, dnsmasq, ipxe, nginx, python3]
+        name: [bind9, dnsmasq, grub-efi-amd64-bin, ipxe, nginx, python3]
         cache_valid_time: 86400
         policy_rc_d: 101
 
@@ -55,6 +55,20 @@
         mode: "0644"
       loop: "{{ ipxe_files }}"
 
+    - name: Copy GRUB's script
+      ansible.builtin.copy: {src: disk.cfg, dest: "{{ gate }}/disk.cfg", mode: "0644"}
+      register: script
+
+    - name: Build the loader that boots UEFI machines from their disks
+      vars:
+        loader: "{{ destdir }}/srv/boot/trimtab-disk.efi"
+        modules: normal part_gpt part_msdos fat regexp test chain minicmd
+      ansible.builtin.shell:
+        cmd: >-
+          umask 022 && grub-mkstandalone -O x86_64-efi -o {{ loader | quote }} --locales= --fonts= --themes=
+          --modules="{{ modules }}" --install-modules="{{ modules }}" boot/grub/grub.cfg={{ gate | quote }}/disk.cfg
+        creates: "{{ omit if script is changed else loader }}"
+
     - name: Copy the machines' files
       ansible.builtin.copy: {src: "{{ generated }}/boot", dest: "{{ gate }}/", mode: "0644", directory_mode: "0755"}
 
@@ -66,6 +80,7 @@
     - name: Copy the gate, and the files of DHCP and DNS
       ansible.builtin.copy: {src: "{{ item.src }}", dest: "{{ item.dest }}", mode: "0644"}
       loop:
+        - {src: disk.ipxe, dest: "{{ destdir }}/srv/boot/trimtab-disk.ipxe"}
         - {src: boot_gate.py, dest: "{{ gate }}/boot_gate.py"}
         - {src: "{{ generated }}/dhcp/dnsmasq.conf", dest: "{{ destdir }}/etc/dnsmasq.conf"}
         - {src: "{{ generated }}/dns/", dest: "{{ destdir }}/var/cache/bind/"}

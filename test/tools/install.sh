@@ -306,13 +306,19 @@ unpack() {
     done
 }
 
-# With it comes iPXE, which the management server's playbook copies.
+# With it come iPXE and GRUB, for the management server's playbook.
 install_cloud-init() {
-    unpack cloud-init cloud-init ipxe || return 1
+    unpack cloud-init cloud-init ipxe grub-common grub-efi-amd64-bin || return 1
+    local folder=$tools/cloud-init
+    cat > "$work/grub-mkstandalone" << SCRIPT
+#!/bin/sh
+export LD_LIBRARY_PATH="$folder/usr/lib/x86_64-linux-gnu:$folder/lib/x86_64-linux-gnu"
+exec "$folder/usr/bin/grub-mkstandalone" -d "$folder/usr/lib/grub/x86_64-efi" "\$@"
+SCRIPT
     printf '#!/bin/sh\nPYTHONPATH="%s/usr/lib/python3/dist-packages" exec /usr/bin/python3 "%s/usr/bin/cloud-init" "$@"\n' \
-        "$tools/cloud-init" "$tools/cloud-init" > "$work/cloud-init"
-    chmod +x "$work/cloud-init"
-    mv -f "$work/cloud-init" "$tools/bin/cloud-init"
+        "$folder" "$folder" > "$work/cloud-init"
+    chmod +x "$work"/{cloud-init,grub-mkstandalone}
+    mv -f "$work"/{cloud-init,grub-mkstandalone} "$tools/bin"
     runs cloud-init "$tools/bin/cloud-init" --version
 }
 

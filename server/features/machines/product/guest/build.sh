@@ -12,6 +12,11 @@ find "$qemu/lib/modules" \( -name 'virtio*.ko' -o -name '*failover.ko' \) -exec 
 cp "$qemu"/boot/vmlinuz-* srv/boot/vmlinuz
 pack srv/boot/initrd
 
+# The EFI partition of an installed system.
+mkdir -p esp/EFI/ubuntu
+echo 'echo Booting from Hard Disk' > installed.cfg
+grub-mkstandalone -O x86_64-efi -o esp/EFI/ubuntu/grubx64.efi --locales= --fonts= --themes= boot/grub/grub.cfg=installed.cfg
+
 cp "$(command -v dnsmasq)" guest/bin
 ldd guest/bin/dnsmasq | grep -o '/[^ ]*' | xargs cp --parents -t guest
 cp etc/dnsmasq.conf guest/etc

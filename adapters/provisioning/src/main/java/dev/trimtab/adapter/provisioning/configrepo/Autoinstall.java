@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Host;
 import dev.trimtab.document.edit.YamlText;
-import java.util.Set;
 
 /** A server's iPXE script and user data for Ubuntu's installer. The model's types keep iPXE's syntax out of the URLs. */
 final class Autoinstall {
@@ -37,7 +36,8 @@ final class Autoinstall {
     /** The boot gate sets {@code trimtab-seed}. With UEFI, older kernels need {@code initrd=}. */
     static String script(Site site) {
         ConfigNode settings = site.services().container("autoinstall");
-        return "#!ipxe\n# " + Output.NOTICE + """
+        return "#!ipxe\n# " + Output.NOTICE
+                + """
                 isset ${trimtab-seed} || exit 1
                 imgfree
                 kernel %s initrd=initrd ip=dhcp BOOTIF=01-${netX/mac:hexhyp} url=%s \
@@ -50,9 +50,18 @@ final class Autoinstall {
     static String userData(Site site, Host host) {
         ObjectNode file = Members.object();
         ObjectNode install = file.putObject("autoinstall").put("version", 1);
-        var choose = install.putArray("early-commands").addArray().add("sh").add("-ec").add(CHOOSE_DISK).add("choose-disk");
+        var choose = install.putArray("early-commands")
+                .addArray()
+                .add("sh")
+                .add("-ec")
+                .add(CHOOSE_DISK)
+                .add("choose-disk");
         host.node().optionalText("install-disk").ifPresent(choose::add);
-        install.putObject("storage").putObject("layout").put("name", "direct").putObject("match").put("path", NO_DISK);
+        install.putObject("storage")
+                .putObject("layout")
+                .put("name", "direct")
+                .putObject("match")
+                .put("path", NO_DISK);
         Netplan.of(site, host).ifPresent(install::setAll);
         install.putObject("ssh").put("install-server", true).put("allow-pw", false);
         install.set("user-data", firstBoot(site.services().container("autoinstall"), host));
@@ -61,13 +70,24 @@ final class Autoinstall {
 
     /** For cloud-init in the installed system. So a report shows that the machine has booted from its disk. */
     private static ObjectNode firstBoot(ConfigNode settings, Host host) {
-        ObjectNode data = Members.object().put("preserve_hostname", false).put("hostname", host.name()).put("fqdn", host.fullName());
-        data.putArray("users").addObject()
+        ObjectNode data = Members.object()
+                .put("preserve_hostname", false)
+                .put("hostname", host.name())
+                .put("fqdn", host.fullName());
+        data.putArray("users")
+                .addObject()
                 .put("name", settings.key("user"))
                 .put("shell", "/bin/bash")
                 .put("sudo", "ALL=(ALL) NOPASSWD:ALL")
-                .set("ssh_authorized_keys", Members.array(settings.texts("ssh-key").stream().sorted().toList()));
-        data.putObject("phone_home").put("url", REPORT).put("tries", REPORT_TRIES).putArray("post").add("hostname");
+                .set(
+                        "ssh_authorized_keys",
+                        Members.array(
+                                settings.texts("ssh-key").stream().sorted().toList()));
+        data.putObject("phone_home")
+                .put("url", REPORT)
+                .put("tries", REPORT_TRIES)
+                .putArray("post")
+                .add("hostname");
         return data;
     }
 }

@@ -18,7 +18,9 @@ final class BootFiles {
             }
             InstallPlan plan = InstallPlan.of(site, host);
             String boot = host.type().orElseThrow().key("boot");
-            index.append(String.join(" ", host.name(), boot, String.join(",", plan.macs()), plan.image()).strip()).append('\n');
+            index.append(String.join(" ", host.name(), boot, String.join(",", plan.macs()), plan.image())
+                            .strip())
+                    .append('\n');
             if (plan.image().isEmpty()) {
                 output.file("boot/" + host.name() + ".ipxe", plan.script());
                 output.file("boot/" + host.name() + ".user-data", plan.userData());

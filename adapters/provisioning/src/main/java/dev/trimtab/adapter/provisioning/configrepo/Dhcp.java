@@ -61,7 +61,12 @@ final class Dhcp {
         }
         List<String> boot = boots.values().stream().flatMap(List::stream).toList();
         if (boot.stream().anyMatch(line -> line.startsWith("dhcp-boot="))) {
-            lines.addAll(List.of("", "enable-tftp", "tftp-root=/srv/tftp", "dhcp-userclass=set:ipxe,iPXE", "dhcp-match=set:bios,option:client-arch,0"));
+            lines.addAll(List.of(
+                    "",
+                    "enable-tftp",
+                    "tftp-root=/srv/tftp",
+                    "dhcp-userclass=set:ipxe,iPXE",
+                    "dhcp-match=set:bios,option:client-arch,0"));
         }
         lines.addAll(boot);
         if (!reservations.isEmpty()) {
@@ -125,7 +130,8 @@ final class Dhcp {
                     .map(zone -> host.name() + "." + zone)
                     .orElse(host.fullName());
             String ip = Site.Family.IPV6.has(address.ip()) ? "[" + address.ip() + "]" : tag + address.ip();
-            macs(host, each).reduce((some, more) -> some + "," + more)
+            macs(host, each)
+                    .reduce((some, more) -> some + "," + more)
                     .filter(_ -> isServed(address.prefix()))
                     .ifPresent(mac -> lines.add("dhcp-host=" + mac + "," + ip + (each.isBmc() ? "" : "," + name)));
         }
@@ -136,8 +142,7 @@ final class Dhcp {
     static Stream<String> macs(Host host, Interface each) {
         Stream<Interface> ports = host.interfaces().stream()
                 .filter(port -> port.node().optionalText("bond").equals(Optional.of(each.name())));
-        return Stream.concat(Stream.of(each), ports)
-                .flatMap(one -> one.mac().stream());
+        return Stream.concat(Stream.of(each), ports).flatMap(one -> one.mac().stream());
     }
 
     /** DHCP names only the boot gate, never an installer. So no version of this file installs a machine. */
@@ -161,7 +166,8 @@ final class Dhcp {
         return site.prefixes().stream()
                 .filter(prefix -> prefix.cidr().bits() == Integer.SIZE)
                 .flatMap(prefix -> site.managementAddress(prefix).filter(Site.Family.IPV4::has).stream()
-                        .map(ip -> "dhcp-option=tag:" + tag + ",tag:net-" + prefix.name() + ",114,\"http://" + ip + "/trimtab/onie\""))
+                        .map(ip -> "dhcp-option=tag:" + tag + ",tag:net-" + prefix.name() + ",114,\"http://" + ip
+                                + "/trimtab/onie\""))
                 .toList();
     }
 }

@@ -24,10 +24,18 @@ public record InstallPlan(List<String> macs, String image, String script, String
      *
      * @throws UntranslatableException if the device cannot be installed
      */
-    public static InstallPlan of(ConfigNode configuration, String siteName, String device) throws UntranslatableException {
-        var site = new Site(configuration, configuration.entries(Site.MODULE + "site", "name").stream()
-                .filter(node -> node.key("name").equals(siteName)).findAny().orElseThrow());
-        Host host = site.hosts().stream().filter(one -> one.name().equals(device)).findAny().orElseThrow();
+    public static InstallPlan of(ConfigNode configuration, String siteName, String device)
+            throws UntranslatableException {
+        var site = new Site(
+                configuration,
+                configuration.entries(Site.MODULE + "site", "name").stream()
+                        .filter(node -> node.key("name").equals(siteName))
+                        .findAny()
+                        .orElseThrow());
+        Host host = site.hosts().stream()
+                .filter(one -> one.name().equals(device))
+                .findAny()
+                .orElseThrow();
         Optional<String> obstacle = obstacle(site, host);
         if (obstacle.isPresent()) {
             throw new UntranslatableException(host.node().path(), obstacle.get());
@@ -39,7 +47,8 @@ public record InstallPlan(List<String> macs, String image, String script, String
     static InstallPlan of(Site site, Host host) {
         return imageOf(site, host.type().orElseThrow())
                 .map(url -> new InstallPlan(macsOf(host), url, "", ""))
-                .orElseGet(() -> new InstallPlan(macsOf(host), "", Autoinstall.script(site), Autoinstall.userData(site, host)));
+                .orElseGet(() ->
+                        new InstallPlan(macsOf(host), "", Autoinstall.script(site), Autoinstall.userData(site, host)));
     }
 
     /** Why a host cannot be installed; empty if it can. */
@@ -51,23 +60,30 @@ public record InstallPlan(List<String> macs, String image, String script, String
         if (!hasInstaller(site, type)) {
             return Optional.of("neither its device type nor its site's services name an installer for it");
         }
-        if (site.managementServer().flatMap(server -> server.ip(Site.Family.IPV4)).isEmpty()) {
+        if (site.managementServer()
+                .flatMap(server -> server.ip(Site.Family.IPV4))
+                .isEmpty()) {
             return Optional.of("its site has no management server with an IPv4 address");
         }
         if (host.node().has("install-disk") && imageOf(site, type).isPresent()) {
             return Optional.of("it has an install-disk, which only autoinstall would respect");
         }
-        return macsOf(host).isEmpty() ? Optional.of("none of its ports has both a MAC address and an IPv4 address") : Optional.empty();
+        return macsOf(host).isEmpty()
+                ? Optional.of("none of its ports has both a MAC address and an IPv4 address")
+                : Optional.empty();
     }
 
     static boolean hasInstaller(Site site, ConfigNode type) {
-        return imageOf(site, type).isPresent() || (type.key("boot").equals("ipxe") && site.services().has("autoinstall"));
+        return imageOf(site, type).isPresent()
+                || (type.key("boot").equals("ipxe") && site.services().has("autoinstall"));
     }
 
     private static Optional<String> imageOf(Site site, ConfigNode type) {
         String boot = type.key("boot");
-        return boot.equals("none") ? Optional.empty()
-                : type.optionalText("boot-image").or(() -> site.services().optionalText(boot.equals("onie") ? "switch-image" : "installer"));
+        return boot.equals("none")
+                ? Optional.empty()
+                : type.optionalText("boot-image")
+                        .or(() -> site.services().optionalText(boot.equals("onie") ? "switch-image" : "installer"));
     }
 
     private static List<String> macsOf(Host host) {
@@ -80,6 +96,8 @@ public record InstallPlan(List<String> macs, String image, String script, String
 
     /** The boot gate computes the same from its files. */
     public String fingerprint() {
-        return Hashing.sha256().hashString(image + script + userData, StandardCharsets.UTF_8).toString();
+        return Hashing.sha256()
+                .hashString(image + script + userData, StandardCharsets.UTF_8)
+                .toString();
     }
 }

@@ -279,7 +279,9 @@ final class Site {
 
     /** The DNS servers for the hosts of a prefix: the management server, or without one the forwarders. */
     List<String> nameServers(Prefix prefix) {
-        return managementAddress(prefix).map(List::of).orElseGet(() -> services().texts("dns-forwarder"));
+        return managementAddress(prefix)
+                .map(List::of)
+                .orElseGet(() -> services().texts("dns-forwarder"));
     }
 
     /** Where the hosts of a prefix reach the management server. */

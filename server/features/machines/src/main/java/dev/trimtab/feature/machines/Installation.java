@@ -24,14 +24,25 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
     /** How long an overdue machine may still report. */
     private static final Duration GRACE = Duration.ofDays(1);
 
-    enum Phase { REQUESTED, INSTALLING, READY, OVERDUE }
+    enum Phase {
+        REQUESTED,
+        INSTALLING,
+        READY,
+        OVERDUE
+    }
 
     static Installation requested(Instant now, Duration within, String by, List<String> macs) {
         return new Installation(Phase.REQUESTED, now, now.plus(within), "Requested by " + by + ".", macs, "");
     }
 
     static Installation installing(Instant now, Duration within, String mac, String token) {
-        return new Installation(Phase.INSTALLING, now, now.plus(within), "It got the installer at " + mac + ".", List.of(mac), hash(token));
+        return new Installation(
+                Phase.INSTALLING,
+                now,
+                now.plus(within),
+                "It got the installer at " + mac + ".",
+                List.of(mac),
+                hash(token));
     }
 
     static Installation ready(Instant now, String message, List<String> macs) {
@@ -55,7 +66,11 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
         if (!isLate(now)) {
             return this;
         }
-        return overdue(deadline, phase == Phase.REQUESTED ? "The request expired before the machine got the installer." : "It got the installer, and has not reported in time.");
+        return overdue(
+                deadline,
+                phase == Phase.REQUESTED
+                        ? "The request expired before the machine got the installer."
+                        : "It got the installer, and has not reported in time.");
     }
 
     boolean accepts(String token, Instant now) {
@@ -68,7 +83,8 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
 
     /** As the model's container {@code installation}. */
     ObjectNode state() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode()
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
                 .put("status", phase.name().toLowerCase(Locale.ROOT))
                 .put("since", since.toString())
                 .put("message", message);

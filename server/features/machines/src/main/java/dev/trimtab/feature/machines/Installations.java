@@ -109,9 +109,12 @@ final class Installations {
             }
             Installation one = stored.at(now);
             if (one.phase() == Phase.REQUESTED) {
-                return Optional.of(withdrawal(one).map(why -> one.overdue(now, "The request was withdrawn: " + why + ".")).orElse(one));
+                return Optional.of(withdrawal(one)
+                        .map(why -> one.overdue(now, "The request was withdrawn: " + why + "."))
+                        .orElse(one));
             }
-            boolean isReplaced = !one.macs().isEmpty() && machine.macs().stream().noneMatch(one.macs()::contains);
+            boolean isReplaced =
+                    !one.macs().isEmpty() && machine.macs().stream().noneMatch(one.macs()::contains);
             return isReplaced && one.phase() == Phase.READY ? Optional.empty() : Optional.of(one);
         }
 
@@ -172,12 +175,16 @@ final class Installations {
 
     private synchronized void sweep() {
         if (!isStarted) {
-            table.rows().forEach(row -> shown.putIfAbsent(Resource.parse(row.id()).target(), Shown.UNREAD));
+            table.rows()
+                    .forEach(row -> shown.putIfAbsent(Resource.parse(row.id()).target(), Shown.UNREAD));
             isStarted = true;
         }
         Instant now = kernel.clock().instant();
         shown.forEach((target, last) -> {
-            boolean isSame = kernel.targets().findLoaded(target).filter(view -> view.snapshot().transaction() == last.transaction()).isPresent();
+            boolean isSame = kernel.targets()
+                    .findLoaded(target)
+                    .filter(view -> view.snapshot().transaction() == last.transaction())
+                    .isPresent();
             boolean isDue = last.machines().values().stream().anyMatch(one -> one.isLate(now));
             if ((!isSame || isDue) && !kernel.targets().loading().contains(target)) {
                 refresh(target);
@@ -187,8 +194,10 @@ final class Installations {
 
     /** Stores what time and changes have made of a target's records, and shows them. */
     private void refresh(TargetId target) {
-        TargetView view = kernel.targets().find(target)
-                .filter(one -> one.model().id().name().equals(ProvisioningPlugin.ID.name())).orElse(null);
+        TargetView view = kernel.targets()
+                .find(target)
+                .filter(one -> one.model().id().name().equals(ProvisioningPlugin.ID.name()))
+                .orElse(null);
         if (view == null) {
             permits.keySet().removeIf(id -> id.target().equals(target));
             table.removeIf(row -> row.id().startsWith(target + ":"));
@@ -220,10 +229,18 @@ final class Installations {
 
     private void show(TargetView view, Map<Resource, Installation> machines) {
         List<Edit> edits = new ArrayList<>();
-        machines.forEach((id, one) -> edits.add(new Edit.Put(id.path().child("installation"), one.state().toString(), null)));
-        var draft = new TreeDraft(view.model().newOperationalTree().takeSnapshot().newModification());
+        machines.forEach((id, one) -> edits.add(
+                new Edit.Put(id.path().child("installation"), one.state().toString(), null)));
+        var draft =
+                new TreeDraft(view.model().newOperationalTree().takeSnapshot().newModification());
         TreeEdits.write(draft, view.model(), edits);
         var tree = edits.isEmpty() ? null : TreeEdits.after(draft.finish());
-        kernel.targets().show(view.snapshot().target(), REPORTER, view.model(), tree, kernel.clock().instant());
+        kernel.targets()
+                .show(
+                        view.snapshot().target(),
+                        REPORTER,
+                        view.model(),
+                        tree,
+                        kernel.clock().instant());
     }
 }

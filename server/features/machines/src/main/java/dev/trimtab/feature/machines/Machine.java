@@ -62,7 +62,8 @@ record Machine(TargetView view, Path path) {
         }
         Stream<String> ofCluster = site().entries("cluster").stream()
                 .filter(cluster -> cluster.entries("node", "name").containsKey(name()))
-                .flatMap(cluster -> Stream.concat(ifProtected("cluster", cluster),
+                .flatMap(cluster -> Stream.concat(
+                        ifProtected("cluster", cluster),
                         cluster.entries("project").stream().flatMap(project -> ifProtected("project", project))));
         return Stream.concat(ifProtected("site", site()), ofCluster).findFirst();
     }
@@ -87,7 +88,8 @@ record Machine(TargetView view, Path path) {
     private void add(ObjectNode root, String list, String name) {
         var all = new VisibleTarget(view, Visibility.ALL);
         Path entry = Path.ROOT.child(new PathElement(list, Map.of("name", name)));
-        byte[] json = all.json(all.require(entry, Content.CONFIG), new JsonWriter.Options(false, true, Content.CONFIG, 0));
+        byte[] json =
+                all.json(all.require(entry, Content.CONFIG), new JsonWriter.Options(false, true, Content.CONFIG, 0));
         try {
             root.withArrayProperty(MODULE + list).add(JSON.readTree(json));
         } catch (IOException e) {

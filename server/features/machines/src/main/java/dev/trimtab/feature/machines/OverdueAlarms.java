@@ -10,7 +10,8 @@ import java.util.List;
 
 /** Machines whose installation has not led to a report. */
 record OverdueAlarms(Installations installations) implements AlarmSource {
-    private static final AlarmType OVERDUE = new AlarmType("machine-overdue", "Check the machine's console. Then request the installation again, or cancel it.");
+    private static final AlarmType OVERDUE = new AlarmType(
+            "machine-overdue", "Check the machine's console. Then request the installation again, or cancel it.");
 
     @Override
     public String name() {
@@ -25,9 +26,11 @@ record OverdueAlarms(Installations installations) implements AlarmSource {
     @Override
     public void check(Findings findings) {
         findings.keep(id -> !installations.knows(id.target()));
-        installations.all()
+        installations
+                .all()
                 .filter(one -> one.getValue().phase() == Phase.OVERDUE)
-                .forEach(one -> findings.raise(new Finding(OVERDUE.at(one.getKey()), Severity.MAJOR, one.getValue().message())));
+                .forEach(one -> findings.raise(new Finding(
+                        OVERDUE.at(one.getKey()), Severity.MAJOR, one.getValue().message())));
     }
 
     @Override

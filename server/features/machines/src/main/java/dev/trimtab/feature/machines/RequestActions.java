@@ -8,7 +8,6 @@ import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.feature.machines.Installation.Phase;
 import java.time.Duration;
-import java.util.Set;
 
 /** The actions that people call: {@code install}, and the two that end an installation. */
 record RequestActions(Installations installations) implements ActionHandler {
@@ -23,11 +22,15 @@ record RequestActions(Installations installations) implements ActionHandler {
             requireAllowed(slot);
             Machine machine = slot.machine();
             InstallPlan plan = machine.plan();
-            ObjectNode output = JsonNodeFactory.instance.objectNode().put("requested", !isDryRun(call)).put("effect", effect(machine, plan));
+            ObjectNode output = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("requested", !isDryRun(call))
+                    .put("effect", effect(machine, plan));
             if (isDryRun(call)) {
                 return output;
             }
-            var request = Installation.requested(slot.now(), minutes(call, "boot-within"), call.principal().subject(), machine.macs());
+            var request = Installation.requested(
+                    slot.now(), minutes(call, "boot-within"), call.principal().subject(), machine.macs());
             slot.put(request, new Installations.Permit(plan.fingerprint(), minutes(call, "ready-within")));
             return output.put("expires", request.deadline().toString());
         });
@@ -36,11 +39,13 @@ record RequestActions(Installations installations) implements ActionHandler {
     private static void requireAllowed(Installations.Slot slot) {
         Machine machine = slot.machine();
         machine.protector().ifPresent(protector -> {
-            throw machine.refusal("it is active, and the " + protector + " is protected. Set its status to offline first");
+            throw machine.refusal(
+                    "it is active, and the " + protector + " is protected. Set its status to offline first");
         });
         // The installer's own reboot would use a second request.
         if (slot.get().filter(one -> one.phase() == Phase.INSTALLING).isPresent()) {
-            throw machine.refusal("its installer may still be running. If that has failed, call cancel-installation first");
+            throw machine.refusal(
+                    "its installer may still be running. If that has failed, call cancel-installation first");
         }
     }
 
@@ -65,7 +70,10 @@ record RequestActions(Installations installations) implements ActionHandler {
 
     JsonNode markReady(ActionCall call) {
         return installations.with(call, slot -> {
-            slot.put(Installation.ready(slot.now(), "Marked ready by " + call.principal().subject() + ".", slot.machine().macs()));
+            slot.put(Installation.ready(
+                    slot.now(),
+                    "Marked ready by " + call.principal().subject() + ".",
+                    slot.machine().macs()));
             return JsonNodeFactory.instance.objectNode();
         });
     }

@@ -24,7 +24,8 @@ final class DeadlinesTest {
 
     @Test
     void anOverdueMachineMayReportForADay() {
-        var late = Installation.installing(START, HOUR, "02:00:00:00:00:01", "token").at(END);
+        var late = Installation.installing(START, HOUR, "02:00:00:00:00:01", "token")
+                .at(END);
 
         assertThat(late.phase()).isEqualTo(Phase.OVERDUE);
         assertThat(late.accepts("token", END.plus(HOUR))).isTrue();
