@@ -50,7 +50,10 @@ it('shows, prints and exports each view of a site', async () => {
 it('requests an installation, and shows how far each machine is', async () => {
   const call = (action, input) => portal.request('POST', `/provisioning/v1.0.x/sites/site/berlin/device/${action}`, input);
   const page = await portal.signedIn('targets/sites/site/machines?path=/site[name=berlin]');
-  await page.getByRole('row', { name: /^node1 .*not requested/ }).getByRole('link').click();
+  await page
+    .getByRole('row', { name: /^node1 .*not requested/ })
+    .getByRole('link')
+    .click();
   await page.getByRole('button', { name: 'Install', exact: true }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox', { name: 'Erase disk' }).selectOption('true');

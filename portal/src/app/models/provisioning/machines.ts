@@ -34,15 +34,31 @@ type State = Partial<Record<(typeof LISTS)[number], { name: string; installation
       <div class="card tight">
         @if (machines.length) {
           <table class="table folds">
-            <thead><tr><th>Machine</th><th>Installation</th><th>Since</th><th>Details</th></tr></thead>
+            <thead>
+              <tr>
+                <th>Machine</th>
+                <th>Installation</th>
+                <th>Since</th>
+                <th>Details</th>
+              </tr>
+            </thead>
             <tbody>
               @for (machine of machines; track machine.name) {
                 <tr>
-                  <td><tt-place-link [target]="target()" [path]="machine.path">{{ machine.name }}</tt-place-link></td>
+                  <td>
+                    <tt-place-link [target]="target()" [path]="machine.path">{{ machine.name }}</tt-place-link>
+                  </td>
                   @if (machine.installation; as one) {
-                    <td data-label="Installation"><tt-pill [tone]="tones[one.status]">{{ one.status }}</tt-pill></td>
+                    <td data-label="Installation">
+                      <tt-pill [tone]="tones[one.status]">{{ one.status }}</tt-pill>
+                    </td>
                     <td data-label="Since"><tt-ago [time]="one.since" /></td>
-                    <td data-label="Details">{{ one.message }} @if (one.deadline) { Due <tt-ago [time]="one.deadline" />. }</td>
+                    <td data-label="Details">
+                      {{ one.message }}
+                      @if (one.deadline) {
+                        Due <tt-ago [time]="one.deadline" />.
+                      }
+                    </td>
                   } @else {
                     <td data-label="Installation" class="soft" colspan="3">not requested</td>
                   }
@@ -57,6 +73,7 @@ type State = Partial<Record<(typeof LISTS)[number], { name: string; installation
       <p class="soft not-printed">To install a machine, open it and press Install. Without a request, it boots from its disk.</p>
     }
   `,
+  styles: 'p { margin-top: 12px; }',
 })
 export class Machines {
   private readonly configurations = inject(Configurations);
