@@ -33,15 +33,15 @@ export function entryOperation(operation: 'create' | 'replace', list: 'credentia
 export class Devices {
   private readonly http = inject(Http);
 
-  hostKey(address: string, port: number): Promise<HostKey> {
-    return this.http.post(url('/api/v1/netconf/host-key'), { address, port });
+  hostKey({ address, port, proxy }: NewDevice['connection']): Promise<HostKey> {
+    return this.http.post(url('/api/v1/netconf/host-key'), { address, port, proxy });
   }
 
   async model(
-    { address, port, credentials, profile }: NewDevice['connection'],
+    { address, port, proxy, credentials, profile }: NewDevice['connection'],
     implement: string[],
   ): Promise<{ model: NewModel; warnings: string[] }> {
-    const body = { address, port, credentials, profile, implement };
+    const body = { address, port, proxy, credentials, profile, implement };
     return (await this.http.send<{ model: NewModel; warnings: string[] }>('POST', url('/api/v1/netconf/model'), { body })).body;
   }
 

@@ -41,6 +41,7 @@ export class AddRouters {
     loader: async ({ abortSignal }) => (await this.api.list(abortSignal)).filter(one => one.name !== SYSTEM),
   });
   protected readonly logins = resource({ loader: () => this.onboarding.logins().catch(() => []) });
+  protected readonly proxies = resource({ loader: () => this.onboarding.proxies().catch(() => []) });
   private readonly schema = resource({
     loader: () => this.schemas.at(SYSTEM, parsePath('/system/targets/target/connection')).catch(() => undefined),
   });
@@ -68,7 +69,7 @@ export class AddRouters {
   private readonly routers = computed(() => this.list()?.targets ?? []);
   private readonly netconfRouters = computed(() => this.routers().filter(one => one.connection['protocol'] === 'netconf'));
   private readonly endpoints = computed(() =>
-    JSON.stringify(this.routers().map(({ name, connection: { protocol, address, port } }) => [name, protocol, address, port])),
+    JSON.stringify(this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy])),
   );
   protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.hasNewLogin()], computation: (): KeyResult[] => [] });
   protected readonly match = linkedSignal({

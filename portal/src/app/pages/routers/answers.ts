@@ -13,6 +13,7 @@ export const FIRST_ANSWERS = {
   protocol: 'netconf' as 'netconf' | 'gnmi' | 'plain-gnmi',
   port: '',
   profile: '',
+  proxy: '',
   credentials: NEW_LOGIN,
   username: '',
   password: '',
@@ -31,12 +32,13 @@ export function hasNewLogin({ protocol, credentials }: Answers): boolean {
 }
 
 /** The settings that decide how a device is reached. */
-function connectionOf({ protocol, credentials, profile }: Answers) {
+function connectionOf({ protocol, credentials, profile, proxy }: Answers) {
   return {
     protocol: protocol === 'netconf' ? 'netconf' : 'gnmi',
     tls: protocol === 'plain-gnmi' ? false : undefined,
     credentials: protocol === 'plain-gnmi' || credentials === NEW_LOGIN ? undefined : credentials || undefined,
     profile: profile || undefined,
+    proxy: proxy || undefined,
   };
 }
 

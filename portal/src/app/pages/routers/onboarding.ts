@@ -5,6 +5,7 @@ import { Models } from '../../api/models';
 import { Problem } from '../../api/problem';
 import { CREDENTIALS, SYSTEM } from '../../api/targets';
 import { Trials } from '../../api/trials';
+import { parsePath, Path } from '../../model/path';
 import { Answers, hasNewLogin } from './answers';
 import { inParallel } from './in-parallel';
 
@@ -32,8 +33,16 @@ export class Onboarding {
   readonly step = signal('');
   readonly notes = signal<string[]>([]);
 
-  async logins(): Promise<string[]> {
-    const all = await this.configurations.find(SYSTEM, CREDENTIALS, { content: 'all', fields: 'name' });
+  logins(): Promise<string[]> {
+    return this.names(CREDENTIALS);
+  }
+
+  proxies(): Promise<string[]> {
+    return this.names(parsePath('/system/proxies/proxy'));
+  }
+
+  private async names(list: Path): Promise<string[]> {
+    const all = await this.configurations.find(SYSTEM, list, { content: 'all', fields: 'name' });
     return (all as { name: string }[] | undefined)?.map(one => one.name) ?? [];
   }
 
@@ -43,7 +52,7 @@ export class Onboarding {
     await inParallel(routers, async ({ name, connection }) => {
       this.step.set(`Reading host keys: ${results.length} of ${routers.length}…`);
       try {
-        results.push({ name, key: await this.devices.hostKey(String(connection['address']), Number(connection['port'])) });
+        results.push({ name, key: await this.devices.hostKey(connection) });
       } catch (error) {
         results.push({ name, failure: Problem.from(error).message });
       }
@@ -131,7 +140,7 @@ export class Onboarding {
   }
 
   private async fetchModel(router: NewDevice, credentials: string, modules: string): Promise<string> {
-    const key = JSON.stringify([router.connection['address'], router.connection['port'], modules]);
+    const key = JSON.stringify([router.connection['address'], router.connection['port'], router.connection['proxy'], modules]);
     if (!this.fetched.has(key)) {
       this.step.set(`Fetching the model from ${router.name}…`);
       const found = await this.devices.model(

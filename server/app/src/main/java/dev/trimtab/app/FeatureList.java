@@ -93,7 +93,7 @@ public final class FeatureList {
                 p -> new AlarmsFeature(
                         p.kernel(),
                         p.base().logins(),
-                        p.base().proxies().outbound(),
+                        p.base().proxies(),
                         p.changeSets(),
                         p.changeRequests(),
                         p.workflows(),

@@ -25,7 +25,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** One class for each thing that a connection needs. Source: ADR 92. */
 @AnalyzeClasses(packages = "dev.trimtab", importOptions = DoNotIncludeTests.class)
 class ConnectionsTest {
-    private static final String MODULE = "dev.trimtab.connections";
+    private static final String MODULE = "dev.trimtab.connections..";
 
     @ArchTest
     static final ArchRule CONNECTIONS_NEED_ONLY_THE_JDK = classes()

@@ -50,7 +50,8 @@ public record ConnectionSettings(
             boolean exclusive,
             Drift drift,
             Messages messages,
-            boolean deletesOnRemoval) {
+            boolean deletesOnRemoval,
+            @Nullable String proxy) {
         this(
                 addresses,
                 port,
@@ -65,7 +66,7 @@ public record ConnectionSettings(
                 DeviceProfile.STANDARD,
                 null,
                 Telemetry.ALL,
-                null);
+                proxy);
     }
 
     public boolean callsHome() {

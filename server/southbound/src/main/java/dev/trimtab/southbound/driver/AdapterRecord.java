@@ -9,7 +9,6 @@ import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -112,10 +111,6 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
                 json.path("delete").asBoolean(),
-                null,
-                DeviceProfile.STANDARD,
-                null,
-                ConnectionSettings.Telemetry.ALL,
                 json.path("proxy").textValue());
         if (json.has("adapter")) {
             connection = ConnectionSettings.of(

@@ -29,6 +29,10 @@ record Inventory(List<ModelId> models, Function<Path, List<String>> system) {
         return values("/system/credentials/credential[name=*]/name");
     }
 
+    List<String> proxies() {
+        return values("/system/proxies/proxy[name=*]/name");
+    }
+
     List<String> versions(String model) {
         return models.stream()
                 .filter(one -> one.name().equals(model))

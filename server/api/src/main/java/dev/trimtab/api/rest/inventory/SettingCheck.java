@@ -39,6 +39,8 @@ record SettingCheck(DeviceSheet sheet, Inventory inventory, boolean usesNetconf)
                 unless(
                         knowsAllColumns() || inventory.credentials().stream().anyMatch(values::contains),
                         "it names no stored credentials");
+            // Without its proxy, a device's address would lead to another machine.
+            case "proxy" -> unless(knowsAllColumns() || !inventory.proxies().isEmpty(), "this server has no proxies");
             default -> other(field, values);
         };
     }

@@ -56,7 +56,7 @@ final class TargetImportPlan {
         for (Match match : system.find(TargetOperations.list().child("connection"), Content.CONFIG, false)) {
             JsonNode connection = Json.read(system.json(match, WITH_DEFAULTS));
             endpoints.putIfAbsent(
-                    endpoint(connection.path(TargetFields.ADDRESS), connection.path("port")),
+                    endpoint(connection.path(TargetFields.ADDRESS), connection.path("port"), connection.path("proxy")),
                     match.instance().path().parent().elements().getLast().keys().getOrDefault(TargetFields.NAME, ""));
         }
         for (DeviceTable.Device device : table.devices()) {
@@ -131,7 +131,10 @@ final class TargetImportPlan {
         }
         JsonNode address = values.get(TargetFields.ADDRESS);
         if (address != null) {
-            String endpoint = endpoint(address, values.getOrDefault("port", MissingNode.getInstance()));
+            String endpoint = endpoint(
+                    address,
+                    values.getOrDefault("port", MissingNode.getInstance()),
+                    values.getOrDefault("proxy", MissingNode.getInstance()));
             String other = endpoints.putIfAbsent(endpoint, device.name());
             if (other != null) {
                 table.note(DeviceTable.at(device.line()) + device.name() + " is new, but " + other + " has " + endpoint
@@ -142,8 +145,9 @@ final class TargetImportPlan {
         added.add(new DeviceTable.Device(device.line(), device.name(), values));
     }
 
-    private static String endpoint(JsonNode address, JsonNode port) {
-        return "the address " + address.asText() + " and the port " + port.asInt(PORT_DEFAULT);
+    private static String endpoint(JsonNode address, JsonNode port, JsonNode proxy) {
+        return "the address " + address.asText() + " and the port " + port.asInt(PORT_DEFAULT)
+                + (proxy.isMissingNode() ? "" : " behind " + proxy.asText());
     }
 
     private void update(DeviceTable.Device device, JsonNode stored) {

@@ -6,7 +6,7 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.connections.proxy.OutboundProxy;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.alarms.AlarmsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -89,7 +89,7 @@ public final class AlarmsFeature implements Feature {
     public AlarmsFeature(
             Kernel kernel,
             ServerCredentials logins,
-            OutboundProxy proxy,
+            Proxies proxies,
             ChangeSets changeSets,
             ChangeRequests changeRequests,
             Workflows workflows,
@@ -105,11 +105,11 @@ public final class AlarmsFeature implements Feature {
         this.sources = sources;
         section = AlarmSettings.section(targets);
         Supplier<NetworkSettings> network = () -> configured().network();
-        probes = new ProbeAlarms(targets, network, access, kernel.clock());
+        probes = new ProbeAlarms(targets, network, access, proxies, kernel.clock());
         routes = new Routes(
                 kernel,
                 logins,
-                proxy,
+                proxies.outbound(),
                 changeRequests,
                 workflows,
                 () -> configured().routes());

@@ -106,7 +106,7 @@ class AlarmsApiTest {
         return p -> new AlarmsFeature(
                 p.kernel(),
                 p.base().logins(),
-                p.base().proxies().outbound(),
+                p.base().proxies(),
                 p.changeSets(),
                 p.changeRequests(),
                 p.workflows(),

@@ -320,7 +320,8 @@ class ConnectionTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
-                false);
+                false,
+                null);
         backend = new GnmiConnector(
                         CredentialSource.below(folder), Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});

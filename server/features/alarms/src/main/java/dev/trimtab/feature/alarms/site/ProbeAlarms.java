@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -52,7 +54,7 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
     private final Supplier<NetworkSettings> settings;
     private final Function<TargetId, Access> access;
     private final InstantSource clock;
-    private final Prometheus prometheus = new Prometheus(CredentialSource.NONE);
+    private final Prometheus prometheus;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore polls = new Semaphore(POLLS_AT_ONCE);
     private final Map<Place, Poll> lastPolls = new HashMap<>();
@@ -88,7 +90,9 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
             Targets targets,
             Supplier<NetworkSettings> settings,
             Function<TargetId, Access> access,
+            Proxies proxies,
             InstantSource clock) {
+        this.prometheus = new Prometheus(CredentialSource.NONE, proxies);
         this.targets = targets;
         this.settings = settings;
         this.access = access;
@@ -117,7 +121,7 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         for (Site site : Site.all(targets)) {
             DataNode monitoring = site.config().at("monitoring");
             for (DataNode probe : monitoring.entries("edge-device")) {
-                var place = new Place(site.target(), monitoring.text("edge-monitoring-prometheus-url"));
+                var place = new Place(site.target(), site.route(monitoring.text("edge-monitoring-prometheus-url")));
                 places.add(place);
                 judge(site, probe.text("edge-device-id"), answer(place), findings)
                         .ifPresent(works -> sites.merge(site.resource(), works, Boolean::logicalOr));
@@ -196,10 +200,12 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
         polls.acquireUninterruptibly();
         try {
             var url = URI.create(place.url().replaceFirst("/+$", ""));
-            if (url.getRawQuery() != null || url.getRawFragment() != null || url.getRawUserInfo() != null) {
+            if (url.getRawQuery() != null
+                    || url.getRawFragment() != null
+                    || ProxiedUri.atSite(url).getRawUserInfo() != null) {
                 return Answer.none(false, "the URL of the site's Prometheus has a query, a fragment or a login");
             }
-            access.apply(place.target()).requireHost(url);
+            access.apply(place.target()).requireRoute(url);
             Map<String, Map<String, Double>> gauges = new HashMap<>();
             for (JsonNode series : prometheus.query(new Prometheus.Server(url.toString(), "", TIMEOUT), QUERY)) {
                 String gauge = series.at("/metric/__name__").asText().replace("aetheredge_", "");
