@@ -34,7 +34,11 @@ export class Devices {
   private readonly http = inject(Http);
 
   hostKey({ address, port, proxy }: NewDevice['connection']): Promise<HostKey> {
-    return this.http.post(url('/api/v1/netconf/host-key'), { address, port, proxy });
+    return this.http.post(url('/api/v1/netconf/host-key'), {
+      address: String(address),
+      port: Number(port),
+      proxy: proxy as string | undefined,
+    });
   }
 
   async model(

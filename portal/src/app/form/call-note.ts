@@ -95,7 +95,9 @@ export class CallNote {
     }
     const [credentials] = await this.hinted.texts(spot, calls.credentials);
     const proxy = await this.hinted.proxy(spot, this.hint(), text);
-    const needs = [needOf(spot.target, this.hint(), text, proxy), needOf(spot.target, { pick: 'credentials' }, credentials)].filter(need => !!need);
+    const needs = [needOf(spot.target, this.hint(), text, proxy), needOf(spot.target, { pick: 'credentials' }, credentials)].filter(
+      need => !!need,
+    );
     const operations = spot.target === SYSTEM ? spot.typed : this.isAllowing() ? await this.lists.adding(needs) : [];
     const url = protocol === 'http' ? text.replace(/\/+$/, '') + (calls['test-path'] ?? '') : text || undefined;
     return this.trials.connection(spot.target, { protocol, url, credentials, proxy: proxy || undefined }, operations);

@@ -69,7 +69,9 @@ export class AddRouters {
   private readonly routers = computed(() => this.list()?.targets ?? []);
   private readonly netconfRouters = computed(() => this.routers().filter(one => one.connection['protocol'] === 'netconf'));
   private readonly endpoints = computed(() =>
-    JSON.stringify(this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy])),
+    JSON.stringify(
+      this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy]),
+    ),
   );
   protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.hasNewLogin()], computation: (): KeyResult[] => [] });
   protected readonly match = linkedSignal({

@@ -10,6 +10,7 @@ import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.app.RunningServer.Answer;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.testing.Needs;
 import io.grpc.Status.Code;
@@ -257,7 +258,7 @@ class KeycloakTest {
     private static boolean isPerson(String token) {
         var config = ServerConfig.parse(
                 Map.of("oidc-issuer", provider + "/realms/trimtab", "oidc-person-claim", "auth_time"));
-        return OpenIdConnect.connect(config.oidc().orElseThrow(), InstantSource.system())
+        return OpenIdConnect.connect(config.oidc().orElseThrow(), OutboundProxy.NONE, InstantSource.system())
                 .on(ConfigStore.inMemory())
                 .verifiers()
                 .getLast()
