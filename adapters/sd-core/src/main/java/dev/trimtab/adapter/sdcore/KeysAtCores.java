@@ -184,6 +184,16 @@ final class KeysAtCores {
         imsis.forEach(imsi -> at(core).removedAt.put(imsi, now));
     }
 
+    /** The keys that the adapter wrote stay its own by the core's new route. */
+    void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {
+        newKeys.forEach((from, to) -> {
+            if (from.kind().equals(Kinds.SIM_KEYS)) {
+                records.setWritten(to.endpoint(), to.name(), records.written(from.endpoint(), from.name()));
+            }
+        });
+        records.save();
+    }
+
     /** No card wants keys for the IMSI any more. */
     void forget(URI core, String imsi) {
         records.setWritten(core, imsi, List.of());

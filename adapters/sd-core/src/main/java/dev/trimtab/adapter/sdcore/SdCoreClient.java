@@ -82,6 +82,11 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {
+        keys().known().reroute(newKeys);
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return Kinds.ALL;
     }

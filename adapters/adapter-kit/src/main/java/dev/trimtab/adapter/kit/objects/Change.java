@@ -56,13 +56,14 @@ final class Change {
      * @param recoveries what has to be looked for first at each system; those that are done are removed
      * @throws BackendException with what each system said that did not accept its part; the others keep theirs
      */
-    void apply(Map<URI, Recovery> recoveries) throws BackendException {
+    void apply(Map<URI, Recovery> recoveries, SharedClient client) throws BackendException {
         recoveries.entrySet().removeIf(at -> isRecovered(at.getKey(), at.getValue()));
         if (info.isUndo()) {
             recoveries.values().forEach(Recovery::noteUndo);
         }
-        noteWanted(info);
         refuseUntranslated();
+        Reroute.find(wanted, ledger, client).forEach(this::reroute);
+        noteWanted(info);
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
         tell(first);
         Set<URI> concerned = new HashSet<>(wanted.keySet());
@@ -148,6 +149,17 @@ final class Change {
         } catch (BackendException e) {
             failures.put(system, e);
             return false;
+        }
+    }
+
+    private void reroute(Reroute reroute) {
+        try {
+            if (!failures.containsKey(reroute.to())) {
+                systems.apply(reroute.from()).system().reroute(target, reroute);
+            }
+        } catch (BackendException e) {
+            failures.put(reroute.to(), e);
+            health.changed(target, reroute.to(), e);
         }
     }
 

@@ -75,6 +75,19 @@ final class Ledger extends LedgerView {
         return moves.displaced().stream().map(all::get).toList();
     }
 
+    /** An object that cannot be read is sent again, since nothing shows that it is there. */
+    synchronized void reroute(Reroute reroute) {
+        reroute.keys().forEach((from, to) -> {
+            LedgerEntry entry = entries.get(from);
+            if (entry != null) {
+                index.put(from, null);
+                index.put(to, (to.kind().isReadable() ? entry : entry.doubted()).at(reroute.to()));
+            }
+        });
+        index.dropBaseline(reroute.from());
+        index.dropBaseline(reroute.to());
+    }
+
     /** The system has this identifier for an object. */
     synchronized void identify(ObjectKey key, JsonNode identifier) {
         change(key, entry -> entry.identified(identifier));

@@ -147,6 +147,10 @@ record LedgerEntry(
                 borrowed == null ? null : adoption);
     }
 
+    LedgerEntry at(URI other) {
+        return new LedgerEntry(other, origin, accepted, settled, borrowed, isGone, requests, identifier, adoption);
+    }
+
     LedgerEntry with(Requests other) {
         return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, other, identifier, adoption);
     }

@@ -103,14 +103,24 @@ final class Ledgers {
 
     private synchronized void own(TargetId target, Collection<WantedObject> objects, Map<ObjectKey, ObjectNode> found)
             throws BackendException {
-        for (WantedObject object : objects) {
-            TargetId owner = owners.get(object.key());
+        own(target, objects.stream().map(WantedObject::key).toList());
+        of(target).claim(objects, found);
+    }
+
+    private synchronized void own(TargetId target, Collection<ObjectKey> keys) throws BackendException {
+        for (ObjectKey key : keys) {
+            TargetId owner = owners.get(key);
             if (owner != null && !owner.equals(target)) {
-                refuseOwned(object.key(), owner);
+                refuseOwned(key, owner);
             }
         }
-        objects.forEach(object -> owners.put(object.key(), target));
-        of(target).claim(objects, found);
+        keys.forEach(key -> owners.put(key, target));
+    }
+
+    /** Refuses keys that another target has. */
+    synchronized void reroute(TargetId target, Reroute reroute) throws BackendException {
+        own(target, reroute.keys().values());
+        of(target).reroute(reroute);
     }
 
     /** See {@link Ledger#recover}; what some ledger knows of the object already counts more. */

@@ -124,6 +124,20 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /** Hands a target's objects to this system's new route. */
+    void reroute(TargetId target, Reroute reroute) throws BackendException {
+        endpoints.require(target, List.of(reroute.to()));
+        reroute.verify(client.forTarget(target));
+        lock.lock();
+        try {
+            client.reroute(reroute.keys());
+            ledgers.reroute(target, reroute);
+            unfinished.remove(target);
+        } finally {
+            saveAndUnlock(ledgers.of(target));
+        }
+    }
+
     private BackendException failed(TargetId target, Goal goal, BackendException failure) {
         if (failure instanceof BackendUnavailableException) {
             unfinished.put(target, new Unfinished(goal, clock.instant().plus(settleTime)));

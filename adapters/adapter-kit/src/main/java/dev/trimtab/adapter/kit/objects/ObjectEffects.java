@@ -64,7 +64,7 @@ final class ObjectEffects implements EffectAnalyzer {
                 changes.addAll(difference.changes(ledger, isUndo));
             }
         }
-        return changes;
+        return client.usesProxies() ? Reroute.merge(changes) : changes;
     }
 
     /** A system that got nothing of a configuration, or not all, still has what it accepted before. */

@@ -229,7 +229,7 @@ public final class ObjectsBackend implements Backend {
         refused.remove(target);
         var change = new Change(target, wanted, ledgers.of(target), health, this::watched, info);
         try {
-            change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
+            change.apply(recoveries.getOrDefault(target, new TreeMap<>()), client);
         } catch (BackendRefusedException e) {
             boolean hasSuspended = change.suspend(ConfigNode.root(configuration.json()));
             Map<URI, Attempt> now = new HashMap<>();

@@ -38,13 +38,23 @@ final class Previews {
         Set<URI> systems = new TreeSet<>(wanted.keySet());
         systems.addAll(ledger.presentSystems());
         List<Preview> previews = new ArrayList<>();
+        Map<URI, Reroute> reroutes = new HashMap<>();
+        Reroute.find(wanted, ledger, client).forEach(reroute -> reroutes.put(reroute.to(), reroute));
+        reroutes.values().stream()
+                .map(Reroute::from)
+                .filter(from -> !reroutes.containsKey(from))
+                .forEach(systems::remove);
         for (URI system : systems) {
             BackendRefusedException refusal =
                     wanted.getOrDefault(system, SystemContent.NOTHING).refusal();
             try {
-                String text = refusal != null ? refusal.reason() : text(system, Change.objects(wanted, ledger, system));
+                if (refusal != null) {
+                    throw refusal;
+                }
+                Reroute reroute = reroutes.get(system);
+                String text = reroute != null ? text(reroute) : text(system, Change.objects(wanted, ledger, system));
                 if (!text.isEmpty()) {
-                    previews.add(new Preview(system.toString(), text, refusal != null));
+                    previews.add(new Preview(system.toString(), text, false));
                 }
             } catch (BackendException e) {
                 boolean isRefusal = e instanceof BackendRefusedException;
@@ -52,6 +62,16 @@ final class Previews {
             }
         }
         return previews;
+    }
+
+    private String text(Reroute reroute) throws BackendException {
+        hosts.require(target, reroute.to());
+        reroute.verify(client);
+        return "takes the place of " + reroute.from()
+                + ", and nothing is deleted for that. Other changes of this system have no preview\n"
+                + client.unverifiable()
+                        .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
+                        .orElse("");
     }
 
     private String text(URI system, List<WantedObject> wanted) throws BackendException {

@@ -9,6 +9,7 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,6 +33,9 @@ public interface SharedClient extends AutoCloseable {
     default boolean usesProxies() {
         return false;
     }
+
+    /** A system has got another proxy, and its objects are about to get these new keys. A client copies what it keeps by their endpoints. */
+    default void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {}
 
     /** Whether {@link SystemClient#effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */
     default boolean hasDestructiveEffects() {
