@@ -67,6 +67,7 @@ final class Connections implements AutoCloseable {
         DbUri uri = DbUri.parse(uris.get(address.toString())
                         .orElse(ProxiedUri.atSite(address).toString()))
                 .at(address);
+        Members.requireAllowed(uri, uri.hosts().getFirst(), access.get()); // a dry run has no login yet
         Database.Account account = Database.Account.of(uri, login(address), access.get());
         Database database = open.get(address);
         if (database == null || !database.account().equals(account)) {

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -28,6 +29,7 @@ public final class ProxyHealth {
     private final Proxies proxies;
     private final InstantSource clock;
     private final SystemSection<ProxyList> section;
+    private final Set<String> down = ConcurrentHashMap.newKeySet();
     private Map<String, ProxyList.Entry> known = Map.of();
 
     public ProxyHealth(Targets targets, Proxies proxies, InstantSource clock) {
@@ -54,6 +56,7 @@ public final class ProxyHealth {
             }
         });
         known = now;
+        down.retainAll(now.keySet());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             now.keySet().forEach(name -> threads.execute(() -> check(name)));
         }
@@ -63,8 +66,12 @@ public final class ProxyHealth {
         ObjectNode state = JsonNodeFactory.instance.objectNode();
         try {
             proxies.check(name, TIMEOUT);
+            down.remove(name);
             state.put("status", "up");
         } catch (ProxyException e) {
+            if (!down.add(name)) {
+                proxies.disconnect(name); // a frozen tunnel closes nothing, and clients would wait for their timeouts
+            }
             state.put("status", "down").put("last-error", e.getMessage());
         }
         show(new Edit.Put(ProxyList.path(name).child("state"), state.toString(), null));

@@ -55,7 +55,7 @@ public record ProxyList(Map<String, Entry> byName, List<URI> urls) {
     }
 
     /** The proxies that a connection's adapter may use. */
-    static Stream<String> ofAdapter(ConnectionSettings connection) {
+    public static Stream<String> ofAdapter(ConnectionSettings connection) {
         return Optional.ofNullable(connection.adapter()).stream()
                 .flatMap(adapter -> adapter.access().hosts().stream())
                 .flatMap(host -> ProxiedUri.proxyIn("://" + host).stream());

@@ -124,10 +124,12 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** Hands a target's objects to this system's new route. */
+    /** Hands a target's objects to this system's new route, if it is one. */
     void reroute(TargetId target, Reroute reroute) throws BackendException {
         endpoints.require(target, List.of(reroute.to()));
-        reroute.verify(client.forTarget(target));
+        if (!reroute.isSameSystem(client.forTarget(target), ledgers.of(target))) {
+            return;
+        }
         lock.lock();
         try {
             client.reroute(reroute.keys());

@@ -38,40 +38,49 @@ final class Previews {
         Set<URI> systems = new TreeSet<>(wanted.keySet());
         systems.addAll(ledger.presentSystems());
         List<Preview> previews = new ArrayList<>();
-        Map<URI, Reroute> reroutes = new HashMap<>();
-        Reroute.find(wanted, ledger, client).forEach(reroute -> reroutes.put(reroute.to(), reroute));
-        reroutes.values().stream()
-                .map(Reroute::from)
-                .filter(from -> !reroutes.containsKey(from))
-                .forEach(systems::remove);
+        for (Reroute reroute : Reroute.find(wanted, ledger, client)) {
+            if (wanted.getOrDefault(reroute.to(), SystemContent.NOTHING).refusal() == null) {
+                of(reroute).ifPresent(preview -> {
+                    previews.add(preview);
+                    systems.removeAll(List.of(reroute.from(), reroute.to()));
+                });
+            }
+        }
         for (URI system : systems) {
             BackendRefusedException refusal =
                     wanted.getOrDefault(system, SystemContent.NOTHING).refusal();
             try {
-                if (refusal != null) {
-                    throw refusal;
-                }
-                Reroute reroute = reroutes.get(system);
-                String text = reroute != null ? text(reroute) : text(system, Change.objects(wanted, ledger, system));
+                String text = refusal != null ? refusal.reason() : text(system, Change.objects(wanted, ledger, system));
                 if (!text.isEmpty()) {
-                    previews.add(new Preview(system.toString(), text, false));
+                    previews.add(new Preview(system.toString(), text, refusal != null));
                 }
             } catch (BackendException e) {
-                boolean isRefusal = e instanceof BackendRefusedException;
-                previews.add(new Preview(system.toString(), (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal));
+                previews.add(failure(system, e));
             }
         }
         return previews;
     }
 
-    private String text(Reroute reroute) throws BackendException {
-        hosts.require(target, reroute.to());
-        reroute.verify(client);
-        return "takes the place of " + reroute.from()
+    /** Empty if it is a move to another system, or if that is not known. */
+    private Optional<Preview> of(Reroute reroute) {
+        String text = "takes the place of " + reroute.from()
                 + ", and nothing is deleted for that. Other changes of this system have no preview\n"
                 + client.unverifiable()
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
+        try {
+            hosts.require(target, reroute.to());
+            return reroute.isSameSystem(client, ledger)
+                    ? Optional.of(new Preview(reroute.to().toString(), text, false))
+                    : Optional.empty();
+        } catch (BackendException e) {
+            return Optional.of(failure(reroute.to(), e)).filter(_ -> e instanceof BackendRefusedException);
+        }
+    }
+
+    private static Preview failure(URI system, BackendException e) {
+        boolean isRefusal = e instanceof BackendRefusedException;
+        return new Preview(system.toString(), (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal);
     }
 
     private String text(URI system, List<WantedObject> wanted) throws BackendException {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.proxy.ProxiedUri;
@@ -11,23 +12,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A system that keeps its address and gets another proxy, or none. Its objects only get new keys in the ledger: a move would delete them
- * from the system that it has just written them to.
+ * A system that may only have got another proxy or another name. If so, its objects just get new keys in the ledger: a move would delete
+ * them from the system that it has just written them to.
  *
  * @param keys the new key of each object, by its present one
  */
 record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
-    /** An object, whatever its proxy. */
-    record Identity(ObjectKind kind, URI endpoint, String name, Path origin) {
-        Identity(WantedObject object) {
+    /** An object, whatever its endpoint. */
+    private record Identity(
+            ObjectKind kind,
+            String name,
+            Path origin,
+            @Nullable URI address) {
+        /** @param hasAddress whether the address counts, without its proxy */
+        Identity(WantedObject object, boolean hasAddress) {
             this(
                     object.key().kind(),
-                    ProxiedUri.atSite(object.key().endpoint()),
                     object.key().name(),
-                    object.origin());
+                    object.origin(),
+                    hasAddress ? ProxiedUri.atSite(object.key().endpoint()) : null);
         }
     }
 
@@ -36,31 +42,32 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
         if (!client.usesProxies()) {
             return List.of();
         }
-        Map<URI, List<URI>> byAddress = wanted.keySet().stream().collect(Collectors.groupingBy(ProxiedUri::atSite));
         List<Reroute> reroutes = new ArrayList<>();
         for (URI from : ledger.presentSystems()) {
-            List<URI> routes = byAddress.getOrDefault(ProxiedUri.atSite(from), List.of());
-            List<WantedObject> dropped =
-                    routes.stream().allMatch(from::equals) ? List.of() : ledger.dropped(from, objects(wanted, from));
-            for (URI to : dropped.isEmpty() ? List.<URI>of() : routes) {
-                reroutes.add(new Reroute(from, to, newKeys(dropped, objects(wanted, to), ledger)));
+            List<WantedObject> dropped = wanted.keySet().equals(Set.of(from))
+                    ? List.of()
+                    : ledger.dropped(
+                            from,
+                            wanted.getOrDefault(from, SystemContent.NOTHING).objects());
+            for (var to : dropped.isEmpty() ? Set.<Map.Entry<URI, SystemContent>>of() : wanted.entrySet()) {
+                if (!to.getKey().equals(from)
+                        && dropped.stream().map(WantedObject::origin).anyMatch(to.getValue()::serves)) {
+                    reroutes.add(new Reroute(
+                            from, to.getKey(), newKeys(dropped, to.getValue().objects(), ledger)));
+                }
             }
         }
-        reroutes.removeIf(reroute -> reroute.keys.isEmpty() || reroute.from.equals(reroute.to));
+        reroutes.removeIf(reroute -> reroute.keys.isEmpty());
         return reroutes;
-    }
-
-    private static List<WantedObject> objects(Map<URI, SystemContent> wanted, URI system) {
-        return wanted.getOrDefault(system, SystemContent.NOTHING).objects();
     }
 
     private static Map<ObjectKey, ObjectKey> newKeys(
             List<WantedObject> dropped, List<WantedObject> wanted, Ledger ledger) {
         Map<Identity, ObjectKey> old = new HashMap<>();
-        dropped.forEach(object -> old.put(new Identity(object), object.key()));
+        dropped.forEach(object -> old.put(identity(object), object.key()));
         Map<ObjectKey, ObjectKey> keys = new HashMap<>();
         for (WantedObject object : wanted) {
-            ObjectKey key = ledger.settledBody(object.key()).isPresent() ? null : old.get(new Identity(object));
+            ObjectKey key = ledger.knows(object.key()) ? null : old.get(identity(object));
             if (key != null) {
                 keys.put(key, object.key());
             }
@@ -68,47 +75,72 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
         return keys;
     }
 
-    /** Reads by the new route, and refuses it if an object is missing there. A bulk writer's objects are read only as a sample, and prove nothing. */
-    void verify(SystemClient client) throws BackendException {
+    /** An endpoint behind the system is another one at another address. */
+    private static Identity identity(WantedObject object) {
+        return new Identity(object, !object.key().endpoint().equals(object.system()));
+    }
+
+    /**
+     * Reads by the new route. It leads to the same system if no object is missing there, and under another name if one of them is also
+     * as it was sent. A bulk writer's objects are read only as a sample, and prove nothing.
+     *
+     * @throws BackendRefusedException if only the proxy is new, and an object is missing
+     */
+    boolean isSameSystem(SystemClient client, Ledger ledger) throws BackendException {
+        boolean keepsAddress = ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));
         ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
-        List<ObjectKey> atSystem = keys.values().stream()
-                .filter(key -> key.endpoint().equals(to) && !key.kind().equals(bulk))
+        List<ObjectKey> readable = keys.values().stream()
+                .filter(key -> key.endpoint().equals(to)
+                        && key.kind().isReadable()
+                        && !key.kind().equals(bulk))
                 .sorted()
                 .toList();
-        for (List<ObjectKey> some : new Comparison(client).reads(atSystem)) {
-            Set<ObjectKey> held = client.read(to, some).keySet();
-            Optional<ObjectKey> missing =
-                    some.stream().filter(key -> !held.contains(key)).findFirst();
-            if (missing.isPresent()) {
-                throw new BackendRefusedException(
-                        to + " may be another system than " + from + ": there is no " + client.nameInLog(missing.get())
-                                + ". Check the proxy. To move to another system, remove the endpoint first");
-            }
+        Map<ObjectKey, JsonNode> held = new HashMap<>();
+        for (List<ObjectKey> some : new Comparison(client).reads(readable)) {
+            held.putAll(client.read(to, some));
         }
+        Optional<ObjectKey> missing =
+                readable.stream().filter(key -> !held.containsKey(key)).findFirst();
+        if (keepsAddress && missing.isPresent()) {
+            throw new BackendRefusedException(
+                    to + " may be another system than " + from + ": there is no " + client.nameInLog(missing.get())
+                            + ". Check the proxy. To move to another system, remove the endpoint first");
+        }
+        return keepsAddress
+                || (missing.isEmpty()
+                        && keys.entrySet().stream()
+                                .anyMatch(key -> isHeld(
+                                        client,
+                                        ledger.settledBody(key.getKey()).orElse(null),
+                                        held.get(key.getValue()))));
+    }
+
+    private static boolean isHeld(SystemClient client, @Nullable JsonNode sent, @Nullable JsonNode held) {
+        return sent != null && held != null && client.isHeld(sent, held);
     }
 
     /** The changes of objects, with an update or nothing in place of each pair that only changes a proxy. */
     static List<ObjectChange> merge(List<ObjectChange> changes) {
         Map<Identity, WantedObject> leaving = new HashMap<>();
-        changes.forEach(change -> leaving(change).ifPresent(object -> leaving.put(new Identity(object), object)));
+        changes.forEach(change -> leaving(change).ifPresent(object -> leaving.put(new Identity(object, true), object)));
         List<ObjectChange> merged = new ArrayList<>();
         for (ObjectChange change : changes) {
             if (!(change instanceof ObjectChange.Added(WantedObject after)) || leaving.isEmpty()) {
                 merged.add(change);
                 continue;
             }
-            WantedObject before = leaving.get(new Identity(after));
+            WantedObject before = leaving.get(new Identity(after, true));
             if (before == null || before.key().equals(after.key())) {
                 merged.add(change);
                 continue;
             }
-            leaving.remove(new Identity(after));
+            leaving.remove(new Identity(after, true));
             if (!before.body().equals(after.body())) {
                 merged.add(new ObjectChange.Updated(before, after));
             }
         }
         merged.removeIf(change -> leaving(change)
-                .filter(object -> !leaving.containsKey(new Identity(object)))
+                .filter(object -> !leaving.containsKey(new Identity(object, true)))
                 .isPresent());
         return merged;
     }

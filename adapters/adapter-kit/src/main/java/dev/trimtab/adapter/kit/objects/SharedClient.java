@@ -34,7 +34,7 @@ public interface SharedClient extends AutoCloseable {
         return false;
     }
 
-    /** A system has got another proxy, and its objects are about to get these new keys. A client copies what it keeps by their endpoints. */
+    /** A system has got another proxy or name, and its objects are about to get these new keys. A client copies what it keeps by their endpoints. */
     default void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {}
 
     /** Whether {@link SystemClient#effects} can name any. It is not called otherwise, and commits cost nothing more. Always the same answer. */

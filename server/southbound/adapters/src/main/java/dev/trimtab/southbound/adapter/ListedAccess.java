@@ -147,6 +147,7 @@ final class ListedAccess implements Access {
     private static BackendRefusedException refusal(String list, String value) {
         return new BackendRefusedException(
                 BackendRefusedException.Cause.ACCESS,
-                value + " is not allowed: an administrator can add it to the target's adapter-access/" + list);
+                value + " is not allowed: an administrator can add it to the target's adapter-access/" + list
+                        + (value.startsWith("via-") ? ", if the proxy's name is right" : ""));
     }
 }

@@ -273,10 +273,13 @@ public final class BackendAlarms implements AlarmSource {
                             differences(state.at("drift").number("differences"))));
                 case "not-verified" -> {
                     if (!isSettled(state)) {
-                        Finding doubt = state.text("cause").equals(Cause.NO_ANSWER.word())
-                                ? unreachable(isConnected, error)
-                                : finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error);
-                        findings.raise(doubt.after(DOUBT));
+                        if (state.text("cause").equals(Cause.NO_ANSWER.word())) {
+                            raiseUnreachable(unreachable(isConnected, error).after(DOUBT));
+                        } else {
+                            findings.raise(
+                                    finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error)
+                                            .after(DOUBT));
+                        }
                         add(unknown.passing, name, DRIFTED);
                     }
                 }
@@ -296,8 +299,18 @@ public final class BackendAlarms implements AlarmSource {
             connection()
                     .map(ConnectionSettings::proxy)
                     .or(() -> ProxiedUri.proxyIn(finding.text()))
+                    .or(() -> lostProxyOfAdapter()
+                            .filter(_ -> finding.id().qualifier().equals(name)))
                     .ifPresentOrElse(
                             proxy -> proxies.raiseBehind(proxy, finding, findings), () -> findings.raise(finding));
+        }
+
+        /** An adapter does not answer in time while it waits for a frozen tunnel. */
+        private Optional<String> lostProxyOfAdapter() {
+            return connection().stream()
+                    .flatMap(ProxyList::ofAdapter)
+                    .filter(proxies::isDown)
+                    .findFirst();
         }
 
         private Optional<ConnectionSettings> connection() {

@@ -48,7 +48,7 @@ public record ProxyAlarms(Map<String, String> errors) {
         }
     }
 
-    private boolean isDown(String proxy) {
+    boolean isDown(String proxy) {
         return !errors.getOrDefault(proxy, "").isEmpty();
     }
 

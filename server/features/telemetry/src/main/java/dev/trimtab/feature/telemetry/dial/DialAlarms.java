@@ -50,15 +50,15 @@ record DialAlarms(SystemSection<Bindings> section, Targets targets, DialReader r
     @Override
     public void check(Findings findings) {
         Bindings bindings = section.in(targets);
-        Bindings.Source source = bindings.source();
-        Duration poll = source == null ? Duration.ZERO : source.interval();
-        reader.sites().all().forEach((site, readings) -> checkSite(site, readings, bindings.interval(), findings));
+        Duration poll = bindings.interval();
+        reader.sites().all().forEach((site, readings) -> checkSite(site, readings, poll, findings));
         List<Dial> unavailable = new ArrayList<>();
         for (Dial dial : bindings.dials()) {
             Reading reading = reader.of(dial);
             AlarmId id = NO_DATA.at(Resource.of(
                     TargetId.SYSTEM, TELEMETRY.child(new PathElement("dial", Map.of("name", dial.name())))));
-            String subject = "The dial " + dial.name() + " has no data";
+            String subject = "The dial " + dial.name() + " has no data"
+                    + (dial.prometheusFrom() == null ? "" : " for sites without their own Prometheus");
             if (reading.isUnread()) {
                 findings.keep(_ -> true);
             } else if (reading.status() == Dials.Status.UNAVAILABLE) {
