@@ -59,7 +59,32 @@ it('imports a NETCONF device with its own models, also after a wrong password', 
   assert.equal((await portal.request('GET', '/api/v1/targets/mast')).connection['observe-only'], true);
   await page.getByRole('link', { name: 'Open mast' }).click();
   await page.getByText('roof').first().waitFor();
+  await page.getByRole('button', { name: 'Show capabilities' }).waitFor();
+  await portal.picture(page, 'netconf page');
 
+  const second = await startDevice(test);
+  await page.goto(`${portal.url}/portal/add-routers`);
+  await page.getByLabel('Name', { exact: true }).fill('tower');
+  await page.getByLabel('Address', { exact: true }).fill(`127.0.0.1:${second}`);
+  await page.getByRole('combobox', { name: 'Login' }).selectOption('mast');
+  await page.getByText('Enter the login again to add').waitFor();
+  await page.getByLabel('User', { exact: true }).fill('netconf');
+  await page.getByLabel('Password').fill('secret');
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+  await page.getByRole('button', { name: 'Accept the key and add' }).click();
+  await page.getByText('1 of 1 imported').waitFor();
+  const { model, connection } = await portal.request('GET', '/api/v1/targets/tower');
+  assert.deepEqual([model, connection.credentials], ['mast', 'mast']);
+
+  const state = '/api/v1/targets/system/data?content=all&path=/system/credentials/credential[name=mast]/state';
+  while (!(await portal.request('GET', state))['known-hosts'].includes(`:${second} `)) await setTimeout(50);
+  await page.goto(`${portal.url}/portal/credentials`);
+  await page.getByRole('button', { name: 'Replace mast' }).click();
+  assert.match(await page.getByLabel('Content of known_hosts').inputValue(), new RegExp(`:${port} .*\\n.*:${second} `));
+  await page.getByRole('button', { name: 'Leave out file 1' }).click();
+  await page.getByText('This drops the host keys of').waitFor();
+
+  await portal.request('DELETE', '/api/v1/targets/tower');
   for (const path of ['/api/v1/targets/mast', '/api/v1/models/mast/1.0.0', '/system/v1.0.x/system/system/credentials/credential/mast'])
     await portal.request('DELETE', path);
 });

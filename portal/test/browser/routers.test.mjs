@@ -75,6 +75,7 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
   await button(page, 'Start the rollout').click();
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
+  await page.getByRole('link', { name: 'Undo this transaction' }).waitFor();
   await look(portal, page, 'routers rollout');
 
   assert.ok(clicks <= 12, `${clicks} clicks`);
@@ -110,6 +111,7 @@ it("shows a router's address, labels, ports, drift and changes; Back keeps the s
 
 it('completes a question, skips other models, and compares the matches', async () => {
   const page = await portal.signedIn('ask?path=/interfaces/interface&filter=description="uplink"');
+  await page.getByPlaceholder('mtu != 9000', { exact: true }).waitFor();
   await enter(page.getByRole('combobox', { name: 'Columns' }), 'mtu,desc');
   await page.getByRole('option', { name: 'mtu,description' }).click();
   await button(page, 'Ask').click();
@@ -154,6 +156,16 @@ it('asks for the CA certificate before it sends a password over gNMI', async () 
   await page.getByLabel('Password').fill('secret');
   await page.getByText('Paste the CA certificate').waitFor();
   assert.equal(await button(page, 'Connect').isDisabled(), true);
+});
+
+it('refuses a new login for a list that only updates targets', async () => {
+  const page = await portal.signedIn('add-routers');
+  await page.getByLabel('A device list').check();
+  await page.getByLabel('Update existing targets').check();
+  await page.getByLabel('CSV or XLSX file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('name,site\nnorth-1,Ulm') });
+  await page.getByLabel('Password').fill('secret');
+  await page.getByText('A new login is only for new routers').waitFor();
+  assert.equal(await button(page, 'Update').isDisabled(), true);
 });
 
 it('offers Commit only when the difference is drawn', async () => {

@@ -30,6 +30,8 @@ export interface Source {
 export interface NewModel {
   title?: string;
   source: Source[];
+  features?: { module: string; enabled?: string[] }[];
+  quirk?: string[];
   /** The plugin host that runs the model's code. */
   process?: { address: string; port: number };
 }
@@ -50,6 +52,18 @@ export class Models {
     return { models: all.model.filter(({ state }) => state.plugin !== 'none'), refused: all['refused-file'] ?? [] };
   }
 
+  /** A stored model with the same files and features. */
+  async findEqual(model: NewModel): Promise<Model | undefined> {
+    const modules = new Set(model.source.map(file => file['file-name'].replace(/(@.*)?\.yang$/, '')));
+    for (const other of await this.list()) {
+      if (!other.modules.every(({ name }) => modules.has(name))) continue;
+      const path = parsePath(`/system/models/model[name=${other.name}][version=${other.version}]`);
+      const stored = (await this.configurations.find(SYSTEM, path, {})) as NewModel | undefined;
+      if (stored?.source && !stored.process && contentOf(stored) === contentOf(model)) return other;
+    }
+    return undefined;
+  }
+
   async add(name: string, version: string, model: NewModel): Promise<void> {
     await this.http.send('PUT', one(name, version), { body: model, headers: { 'If-None-Match': '*' } });
   }
@@ -57,6 +71,11 @@ export class Models {
   async remove({ name, version }: Model): Promise<void> {
     await this.http.send('DELETE', one(name, version));
   }
+}
+
+function contentOf({ source, features = [], quirk = [] }: NewModel): string {
+  const files = source.map(file => `${file['file-name']} ${file.implemented} ${file.text}`);
+  return JSON.stringify([...files, ...features.map(({ module, enabled = [] }) => `${module} ${enabled.toSorted()}`), ...quirk].sort());
 }
 
 function one(model: string, version: string): string {

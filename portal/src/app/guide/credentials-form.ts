@@ -1,5 +1,6 @@
-import { Component, input, linkedSignal, output } from '@angular/core';
+import { Component, computed, input, linkedSignal, output } from '@angular/core';
 import { applyEach, form, FormField, FormRoot, pattern, readonly, required, validate } from '@angular/forms/signals';
+import { droppedHosts, KNOWN_HOSTS } from '../model/known-hosts';
 
 export interface Draft {
   name: string;
@@ -58,13 +59,19 @@ export class CredentialsForm {
   readonly first = input.required<Draft>();
   /** Whether they cannot replace others. */
   readonly isNew = input(false);
+  /** The stored known_hosts, by the name of the credentials. */
+  readonly pinned = input(new Map<string, string>());
   readonly action = input('Review');
   readonly isBusy = input(false);
   readonly done = output<Draft>();
   readonly cancelled = output();
 
-  protected readonly known = ['ca.crt', 'tls.crt', 'tls.key', 'username', 'kubeconfig', 'ssh-privatekey', 'known_hosts', ...ONE_LINE];
+  protected readonly known = ['ca.crt', 'tls.crt', 'tls.key', 'username', 'kubeconfig', 'ssh-privatekey', KNOWN_HOSTS, ...ONE_LINE];
   private readonly draft = linkedSignal(() => this.first());
+  protected readonly dropped = computed(() => {
+    const { name, files } = this.draft();
+    return droppedHosts(this.pinned().get(name) ?? '', files.find(file => file.name === KNOWN_HOSTS)?.text ?? '').join(', ');
+  });
   protected readonly tooLarge = linkedSignal({ source: this.draft, computation: () => '' });
   protected readonly fields = form(
     this.draft,
@@ -86,7 +93,7 @@ export class CredentialsForm {
 
   /** A generated text is shown, since the other side needs it too. */
   protected isGenerated(name: string): boolean {
-    return this.first().files.some(file => file.name === name && file.text);
+    return name === SIGNING_KEY && this.first().files.some(file => file.name === name && file.text);
   }
 
   protected isMasked(name: string): boolean {

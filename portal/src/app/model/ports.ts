@@ -11,6 +11,11 @@ export function isPortList(key: string): boolean {
   return /^(configur(ation|e)\/)?(interfaces(-state)?\/|ports\/)?(interface|port)$/.test(key.split('/').map(withoutModule).join('/'));
 }
 
+/** Whether a node describes the management protocol and not the device. The key leads to it from the root. */
+export function isProtocolState(key: string): boolean {
+  return ['netconf-state', 'netconf', 'modules-state', 'yang-library'].includes(withoutModule(key.split('/')[0]));
+}
+
 /** The candidates for each column, such as `config/mtu` and `state/mtu`. The first column is the link's state. */
 export function portColumns(list: Schema): Field[][] {
   const fields = layout(list, keysOf(list)).parts.flatMap(part => part.fields);

@@ -9,7 +9,7 @@ export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   'in-sync': { tone: 'good', text: 'in effect' },
   drifted: { tone: 'waiting', text: 'changed at the backend' },
   pending: { tone: 'waiting', text: 'being applied' },
-  'not-verified': { tone: 'waiting', text: 'not verified' },
+  'not-verified': { tone: 'neutral', text: 'not verified' },
   held: { tone: 'bad', text: 'held' },
   refused: { tone: 'bad', text: 'refused' },
   unreachable: { tone: 'waiting', text: 'waiting for a connection' },

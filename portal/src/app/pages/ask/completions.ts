@@ -1,4 +1,4 @@
-import { computed, inject, Signal } from '@angular/core';
+import { computed, inject, resource, Signal } from '@angular/core';
 import { FoundNode, Schemas } from '../../api/schemas';
 import { Targets } from '../../api/targets';
 import { parsePath, schemaPath } from '../../model/path';
@@ -7,6 +7,7 @@ import { Hint } from '../../model/schema';
 /** Each model is a request. */
 const MODELS_MAX = 8;
 const LEAVES_MAX = 300;
+const PORTS = '/interfaces/interface/';
 
 /** Completes the fields of a question from the models of the selected targets. Create it while the page is constructed. */
 export class Completions {
@@ -34,6 +35,12 @@ export class Completions {
       .filter(({ path, keys }) => path.startsWith(above) && keys.every(key => parentOf(key).length < above.length))
       .map(({ path }) => earlier + path.slice(above.length));
   });
+  private readonly mtus = resource({
+    params: () => this.selector(),
+    loader: async () => (await this.find(`${PORTS} mtu`)).map(({ path }) => path),
+  });
+  /** The leaf of the examples, as the selected models name it. */
+  readonly mtu = computed(() => (this.mtus.hasValue() && this.mtus.value().includes(`${PORTS}mtu`) ? 'mtu' : 'config/mtu'));
 
   constructor(
     private readonly selector: Signal<string>,

@@ -37,7 +37,7 @@ import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
 import { OwnerNote } from './owner-note';
-import { isPortList } from '../../model/ports';
+import { isPortList, isProtocolState } from '../../model/ports';
 import { DeviceCards } from './device-cards';
 import { PortsCard } from './ports-card';
 
@@ -73,9 +73,12 @@ export class NodePage {
     const [from, to] = [left, right].map(key => lists.find(list => list.key === key));
     return this.isEntry() && (from || to) ? { left: from, right: to, middle: parts.filter(part => !part.key || first.includes(part.key)) } : undefined;
   });
-  protected readonly parts = computed(() => this.layout().parts.filter(part => !this.sides()?.middle.includes(part)));
+  protected readonly parts = computed(() => this.layout().parts.filter(part => !this.sides()?.middle.includes(part) && !this.isFolded(part.key)));
   protected readonly ports = computed(() => this.layout().lists.filter(({ key }) => this.isTarget() && isPortList(key)));
-  protected readonly lists = computed(() => this.layout().lists.filter(list => !this.ports().includes(list) && list !== this.sides()?.left && list !== this.sides()?.right));
+  protected readonly lists = computed(() => this.layout().lists.filter(list => !this.ports().includes(list) && !this.isFolded(list.key) && list !== this.sides()?.left && list !== this.sides()?.right));
+  protected readonly showsProtocol = signal(false);
+  private readonly isFolded = (key: string) => this.isTarget() && !this.showsProtocol() && isProtocolState(key);
+  protected readonly hasFolded = computed(() => [...this.layout().parts, ...this.layout().lists].some(({ key }) => this.isFolded(key)));
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly isEntry = computed(() => isEntry(this.path()));
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);

@@ -5,7 +5,7 @@ import { Schemas } from '../../api/schemas';
 import { entryTitle, titleOf } from '../../model/names';
 import { entryOf, Path } from '../../model/path';
 import { portCell, portColumns } from '../../model/ports';
-import { keysOf } from '../../model/schema';
+import { isState, keysOf } from '../../model/schema';
 import { latest } from '../../ui/latest';
 import { Pill, Tone } from '../../ui/pill';
 import { PlaceLink } from '../../ui/place-link';
@@ -24,7 +24,7 @@ const PACE = 5000;
   imports: [Pill, PlaceLink, ProblemNote],
   templateUrl: './ports-card.html',
   styles: ':host { display: block; margin-top: 14px; } .row, p { padding: 10px; }',
-  host: { class: 'card tight' },
+  host: { class: 'card tight', '[style.display]': 'shown()?.isUnreported ? "none" : null' },
 })
 export class PortsCard {
   private readonly api = inject(Configurations);
@@ -52,7 +52,8 @@ export class PortsCard {
         const cells = columns.map(column => portCell(entry, column));
         return { place, name: entryTitle({}, place.at(-1)!.keys), state: portCell(entry, state).toLowerCase(), cells };
       });
-      return { count, rows, hasState: state.length > 0, titles: columns.map(([field]) => titleOf(field.name, field.schema)) };
+      rows.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+      return { count, rows, isUnreported: !count && isState(schema), hasState: state.length > 0, titles: columns.map(([field]) => titleOf(field.name, field.schema)) };
     },
   });
   protected readonly shown = latest(this.ports, this.target);

@@ -1,8 +1,9 @@
-import { Component, inject, resource, signal } from '@angular/core';
+import { Component, computed, inject, resource, signal } from '@angular/core';
 import { Router } from '@angular/router';
 import { Basket } from '../../api/basket';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
+import { KNOWN_HOSTS } from '../../model/known-hosts';
 import { child, formatPath, parsePath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { Empty } from '../../ui/empty';
@@ -14,7 +15,7 @@ import { CredentialsForm, Draft, entryOfCredentials } from '../../guide/credenti
 interface Stored {
   name: string;
   description?: string;
-  state?: { file?: string[]; 'hidden-by-folder'?: boolean };
+  state?: { file?: string[]; 'known-hosts'?: string; 'hidden-by-folder'?: boolean };
 }
 
 const ALL = parsePath('/system/credentials');
@@ -44,6 +45,7 @@ export class CredentialsPage {
       return (found?.credential ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
     },
   });
+  protected readonly pinned = computed(() => new Map((this.all.hasValue() ? this.all.value() : []).map(one => [one.name, one.state?.['known-hosts'] ?? ''])));
 
   constructor() {
     refresh(() => this.all.reload());
@@ -54,7 +56,8 @@ export class CredentialsPage {
   }
 
   protected edit(one: Stored = { name: '', state: { file: ['username', 'password'] } }): void {
-    this.draft.set({ name: one.name, description: one.description ?? '', files: this.filesOf(one).map(name => ({ name, text: '' })) });
+    const files = this.filesOf(one).map(name => ({ name, text: (name === KNOWN_HOSTS && one.state?.['known-hosts']) || '' }));
+    this.draft.set({ name: one.name, description: one.description ?? '', files });
   }
 
   protected store(draft: Draft): Promise<void> {

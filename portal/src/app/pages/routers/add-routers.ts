@@ -7,6 +7,7 @@ import { Problem } from '../../api/problem';
 import { Schemas } from '../../api/schemas';
 import { SYSTEM } from '../../api/targets';
 import type { Warned } from '../../model/api-types';
+import { hostsOf, unpinned } from '../../model/known-hosts';
 import { parsePath } from '../../model/path';
 import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';
@@ -53,7 +54,7 @@ export class AddRouters {
     for (const typed of [path.address, path.name, path.sheet, path.port, path.others]) debounce(typed, TYPING_MS);
   });
   protected readonly isFile = computed(() => this.answers().source === 'file');
-  protected readonly hasNewLogin = computed(() => hasNewLogin(this.answers()));
+  protected readonly hasNewLogin = computed((): boolean => hasNewLogin(this.answers()) || this.unpinned().length > 0);
   protected readonly file = signal<File | undefined>(undefined);
   private readonly sheet = computed(() => this.answers().sheet);
   protected readonly columns = linkedSignal({ source: () => [this.file(), this.sheet()], computation: (): Record<string, string> => ({}) });
@@ -68,12 +69,21 @@ export class AddRouters {
   protected readonly list = latest(this.preview, () => this.source()?.file ?? !this.source());
   private readonly routers = computed(() => this.list()?.targets ?? []);
   private readonly netconfRouters = computed(() => this.routers().filter(one => one.connection['protocol'] === 'netconf'));
+  private readonly credentials = computed(() => this.answers().credentials);
+  protected readonly stored = resource({
+    params: () => (this.credentials() !== NEW_LOGIN && this.credentials()) || undefined,
+    loader: async ({ params }) => (await this.onboarding.login(params)).state,
+  });
+  private readonly knownHosts = computed(() => (this.stored.hasValue() && this.stored.value()['known-hosts']) || '');
+  protected readonly pinnedHosts = computed(() => hostsOf(this.knownHosts()));
+  /** The routers whose host keys the chosen credentials lack. */
+  protected readonly unpinned = computed(() => this.stored.hasValue() && !this.stored.value()['hidden-by-folder'] ? unpinned(this.knownHosts(), this.netconfRouters()) : []);
   private readonly endpoints = computed(() =>
     JSON.stringify(
       this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy]),
     ),
   );
-  protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.hasNewLogin()], computation: (): KeyResult[] => [] });
+  protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.credentials()], computation: (): KeyResult[] => [] });
   protected readonly match = linkedSignal({
     source: this.endpoints,
     computation: (): { model: string; reason: string } | undefined => undefined,
@@ -96,11 +106,12 @@ export class AddRouters {
   protected readonly obstacle = computed(() => {
     const [list, { username, password, protocol, ca }] = [this.list(), this.answers()];
     if (!this.source()) return this.isFile() ? 'Choose a file.' : 'Enter an address.';
-    if (this.preview.isLoading()) return 'Checking…';
+    if (this.preview.isLoading() || this.stored.isLoading()) return 'Checking…';
     if (!list || this.preview.error() || list.faults.length) return 'Correct the errors in step 1.';
     if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
     if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
-    if (!list.added || !this.hasNewLogin()) return '';
+    if (!this.hasNewLogin()) return '';
+    if (!list.added) return username || password ? 'A new login is only for new routers. Clear it, and change the existing one under Credentials.' : '';
     if (!username || !password) return 'Enter the user and the password.';
     return protocol === 'gnmi' && !ca.trim() ? "Paste the CA certificate, or the router's own if it is self-signed." : '';
   });
@@ -114,7 +125,7 @@ export class AddRouters {
 
   protected async connect(): Promise<void> {
     await this.attempt.run(async () => {
-      if (this.lacksKeys()) this.keys.set(await this.onboarding.hostKeys(this.netconfRouters()));
+      if (this.lacksKeys()) this.keys.set(await this.onboarding.hostKeys(this.unpinned().length ? this.unpinned() : this.netconfRouters()));
       else this.match.set(await this.onboarding.matchingModel(this.answers(), this.routers()));
     });
   }
@@ -125,7 +136,8 @@ export class AddRouters {
 
   private async commit(): Promise<void> {
     const asked = this.lacksModel() ? this.netconfRouters() : this.routers();
-    const answers = await this.onboarding.prepare({ ...this.answers(), model: this.model() }, asked, this.keys(), this.lacksModel());
+    const login = this.unpinned().length ? { credentials: NEW_LOGIN, extended: this.credentials() } : {};
+    const answers = await this.onboarding.prepare({ ...this.answers(), ...login, model: this.model() }, asked, this.keys(), this.lacksModel());
     const source = sourceOf(answers, this.file(), this.columns())!;
     this.onboarding.step.set('Adding…');
     if (!this.warnings()) {

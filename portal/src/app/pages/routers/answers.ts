@@ -15,6 +15,8 @@ export const FIRST_ANSWERS = {
   profile: '',
   proxy: '',
   credentials: NEW_LOGIN,
+  /** Stored credentials that the new login replaces, to add host keys to them. */
+  extended: '',
   username: '',
   password: '',
   ca: '',

@@ -1,16 +1,19 @@
 import { inject, Injectable, signal } from '@angular/core';
+import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
 import { Devices, entryOperation, HostKey, NewDevice } from '../../api/devices';
 import { Models } from '../../api/models';
 import { Problem } from '../../api/problem';
 import { CREDENTIALS, SYSTEM } from '../../api/targets';
 import { Trials } from '../../api/trials';
-import { parsePath, Path } from '../../model/path';
+import { KNOWN_HOSTS } from '../../model/known-hosts';
+import { entryOf, parsePath, Path } from '../../model/path';
 import { Answers, hasNewLogin } from './answers';
 import { inParallel } from './in-parallel';
 
 const VERSION = '1.0.0';
 const PROBED_MAX = 3;
+const LOGIN_FILES = ['username', 'password', KNOWN_HOSTS];
 /** Modules that unrelated models share. */
 const COMMON = /-(types|extensions)$|^iana-/;
 
@@ -18,6 +21,11 @@ export interface KeyResult {
   name: string;
   key?: HostKey;
   failure?: string;
+}
+
+interface LoginState {
+  description?: string;
+  state?: { file?: string[]; 'known-hosts'?: string; 'hidden-by-folder'?: boolean };
 }
 
 /** Prepares the login and the model of new routers. Each guide has its own instance, so a second try stores nothing twice. */
@@ -28,6 +36,8 @@ export class Onboarding {
   private readonly trials = inject(Trials);
   private readonly configurations = inject(Configurations);
   private readonly fetched = new Map<string, string>();
+  /** The credentials that this guide has made, and may overwrite. */
+  private created = '';
 
   readonly storedLogin = signal('');
   readonly step = signal('');
@@ -35,6 +45,13 @@ export class Onboarding {
 
   logins(): Promise<string[]> {
     return this.names(CREDENTIALS);
+  }
+
+  async login(name: string): Promise<LoginState> {
+    const path = entryOf(CREDENTIALS, ['name'], { name });
+    const login = await this.configurations.get<LoginState>(SYSTEM, path, { content: 'all' });
+    if (!login.state) throw Problem.local(`The host keys of ${name} cannot be read yet. Try again.`);
+    return login;
   }
 
   proxies(): Promise<string[]> {
@@ -88,10 +105,12 @@ export class Onboarding {
     const { router } = await this.probe(answers, routers, keys, fetchesModel);
     let { credentials } = answers;
     if (hasNewLogin(answers)) {
-      const login = await this.newLogin(answers, router, keys);
+      const fresh = await this.newLogin(answers, router, keys);
+      const login = (answers.extended && (await this.extension(answers.extended, fresh.files))) || fresh;
       await this.devices.commit(login.operation, `Store the credentials ${login.name}`);
-      if (!this.storedLogin()) this.note(`The login is stored as the credentials ${login.name}.`);
+      this.note(`The login is stored as the credentials ${login.name}.`);
       credentials = login.name;
+      if (login === fresh) this.created = login.name;
       this.storedLogin.set(login.name);
     }
     const model = fetchesModel ? await this.fetchModel(router, credentials, answers.modules) : answers.model;
@@ -99,7 +118,7 @@ export class Onboarding {
   }
 
   note(...texts: string[]): void {
-    this.notes.update(notes => [...notes, ...texts]);
+    this.notes.update(notes => [...new Set([...notes, ...texts])]);
   }
 
   /** Finds a router that accepts the login. Nothing is stored. */
@@ -132,11 +151,33 @@ export class Onboarding {
     throw Problem.local([...new Set(failures)].join(' '));
   }
 
-  private async newLogin({ username, password, ca, protocol }: Answers, router: NewDevice, keys: KeyResult[]) {
-    const name = this.storedLogin() || freeName(router.name, await this.logins());
-    const hosts = keys.flatMap(one => one.key?.['known-hosts'].trim() ?? []).join('\n');
+  private async newLogin({ username, password, ca, protocol, extended }: Answers, router: NewDevice, keys: KeyResult[]) {
+    const name = this.created || freeName(router.name, await this.logins());
+    const kept = extended ? (await this.login(extended)).state?.['known-hosts']?.split('\n') : [];
+    const hosts = [...new Set([...(kept ?? []), ...keys.flatMap(one => one.key?.['known-hosts'].trim() ?? [])])].join('\n');
     const files = { username, password, known_hosts: hosts || undefined, 'ca.crt': (protocol === 'gnmi' && ca) || undefined };
-    return { name, operation: entryOperation(this.storedLogin() ? 'replace' : 'create', 'credential', name, { files }) };
+    return { name, files, operation: entryOperation(this.created ? 'replace' : 'create', 'credential', name, { files }) };
+  }
+
+  /** Replaces stored credentials, unless that loses a file or locks their routers out. */
+  private async extension(name: string, files: object): Promise<{ name: string; operation: Operation } | undefined> {
+    const { description, state } = await this.login(name);
+    const operation = entryOperation('replace', 'credential', name, { description, files });
+    const others = state?.file?.filter(file => !LOGIN_FILES.includes(file)) ?? [];
+    if (!others.length && (await this.isAcceptedByUsers(name, operation))) return { name, operation };
+    const reason = others.length ? `they also have ${others.join(', ')}` : 'this login could not be confirmed at a router that uses them';
+    this.note(`The credentials ${name} stay as they are: ${reason}.`);
+    return undefined;
+  }
+
+  private async isAcceptedByUsers(credentials: string, operation: Operation): Promise<boolean> {
+    const query = { filter: `connection/credentials = "${credentials}"`, fields: 'name', limit: PROBED_MAX };
+    const { entries } = await this.configurations.list<{ name: string }>(SYSTEM, parsePath('/system/targets/target'), query);
+    for (const { name } of entries) {
+      this.step.set(`Logging in to ${name}…`);
+      if ((await this.trials.connection(name, { protocol: 'gnmi' }, [operation])).outcome === 'ok') return true;
+    }
+    return false;
   }
 
   private async fetchModel(router: NewDevice, credentials: string, modules: string): Promise<string> {
@@ -147,6 +188,11 @@ export class Onboarding {
         { ...router.connection, ...(credentials && { credentials }) },
         modules.split(/[\s,]+/).filter(Boolean),
       );
+      const equal = await this.models.findEqual(found.model);
+      if (equal) {
+        this.note(`${router.name} has the modules of the model ${equal.name} ${equal.version}.`, ...found.warnings);
+        return `${equal.name} ${equal.version}`;
+      }
       const taken = (await this.models.list()).map(one => one.name);
       const name = freeName(router.name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), taken);
       await this.models.add(name, VERSION, found.model);

@@ -35,12 +35,18 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     /** Of the violations of several targets, which are often all alike. */
     private static final int SHOWN_MAX = 20;
 
+    private static final List<String> VERBS = List.of("show", "list", "add", "remove");
+
     @Override
     public int handleParseException(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
         say(command.getErr(), OutputOptions.of(List.of(words)), "wrong use", text(wrong));
         if (OutputOptions.of(List.of(words)) == Form.table) {
-            CommandLine.UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+            if (command.getParent() == null && words.length > 0 && VERBS.contains(words[0])) {
+                command.getErr().println("The noun comes first, as in: trimtab targets " + words[0]);
+            } else {
+                CommandLine.UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+            }
             command.getErr().println("'" + command.getCommandSpec().qualifiedName() + " --help' shows what it takes");
         }
         return ExitCode.USAGE;

@@ -27,7 +27,7 @@ public final class CredentialsCommands {
         credentials.describe("Lists, stores and removes logins and certificates for other systems.");
         credentials.lists(
                 "Lists the stored credentials and the names of their files.",
-                list -> list.printsJson(CredentialsCommands::read, all -> lines(all.path("credential"))));
+                list -> list.printsJson(api -> read(api, new ConfigPath(ALL)), all -> lines(all.path("credential"))));
         ShowVerb.addTo(credentials, Names.CREDENTIALS, "set of credentials", "NAME");
         credentials.verb(new CredentialsSetCommand(credentials.terminal()));
 
@@ -37,9 +37,9 @@ public final class CredentialsCommands {
         remove.changes(_ -> Call.at(TargetsApi.DELETE_DATA, "system", path(name.get(), "")));
     }
 
-    private static JsonNode read(ApiClient api) {
+    static JsonNode read(ApiClient api, ConfigPath path) {
         try {
-            return Call.at(TargetsApi.GET_DATA, "system", new ConfigPath(ALL))
+            return Call.at(TargetsApi.GET_DATA, "system", path)
                     .query("content", "all")
                     .json(api);
         } catch (RefusedException e) {

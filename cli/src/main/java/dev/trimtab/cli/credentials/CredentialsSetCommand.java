@@ -31,9 +31,12 @@ import picocli.CommandLine.Parameters;
 /** {@code credentials set NAME SOURCE...}. No secret is an argument, which other users of the machine could see. */
 @Command(
         name = "set",
-        description = "Stores credentials, and replaces all their earlier files. Nobody can read them back.",
+        description =
+                "Stores credentials, and replaces their earlier files. Host keys are kept, unless you give a known_hosts.",
         footer = {"", "Example: trimtab credentials set lab ca.crt=lab-ca.pem --ask username --ask password"})
 final class CredentialsSetCommand implements Callable<Integer> {
+    private static final String KNOWN_HOSTS = "known_hosts";
+
     private final Terminal terminal;
 
     @Mixin
@@ -58,7 +61,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
             names = "--ssh-host",
             paramLabel = "HOST[:PORT]",
             description =
-                    "shows the host key of a NETCONF device, and adds it to known_hosts if you accept it. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
+                    "shows the host key of a NETCONF device, and pins it in place of that host's earlier key if you accept it. Also via-PROXY@HOST, or the fingerprint of a device that calls home")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
@@ -66,6 +69,12 @@ final class CredentialsSetCommand implements Callable<Integer> {
             paramLabel = "SHA256:...",
             description = "accepts only the host key with this fingerprint, and does not ask")
     private List<String> fingerprints = new ArrayList<>();
+
+    @Option(
+            names = "--forget-host",
+            paramLabel = "HOST[:PORT]",
+            description = "drops the keys of this host. Also via-PROXY@HOST, or a fingerprint")
+    private List<String> forgotten = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
     private String description = "";
@@ -83,7 +92,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         // Without a new description, the one that is there stays.
         ConfigPath path = CredentialsCommands.path(name, description.isEmpty() ? "/files" : "");
         if (hosts.isEmpty() && !fingerprints.isEmpty()) {
@@ -94,16 +103,38 @@ final class CredentialsSetCommand implements Callable<Integer> {
                 ? files
                 : Json.object().put("description", description).set("files", files);
         try (ApiClient api = server.connect()) {
-            for (String host : hosts) {
-                files.put(
-                        "known_hosts",
-                        (files.path("known_hosts").asText().strip() + "\n" + acceptedKey(api, host)).strip());
+            var stored = new StoredHostKeys(api, name);
+            String before = stored.read();
+            String keys = editKeys(api, before, files);
+            files.remove(KNOWN_HOSTS);
+            if (!keys.isEmpty()) {
+                files.put(KNOWN_HOSTS, keys);
             }
-            return output.make(
+            int exit = output.make(
                     api,
                     Call.at(TargetsApi.REPLACE_DATA, "system", path).body(body).request(),
                     options);
+            // The next command of a script builds on these keys.
+            if (exit == 0 && !options.dryRun() && !keys.equals(before) && !stored.await(keys)) {
+                terminal.err()
+                        .println(
+                                "the server does not show these host keys yet; until it does, another 'credentials set' loses them");
+            }
+            return exit;
         }
+    }
+
+    private String editKeys(ApiClient api, String stored, ObjectNode files) throws IOException {
+        var edit = new HostKeyEdit(stored);
+        if (files.has(KNOWN_HOSTS)) {
+            edit.replaceAll(files.path(KNOWN_HOSTS).asText());
+        }
+        forgotten.forEach(edit::forget);
+        for (String host : hosts) {
+            edit.pin(acceptedKey(api, host));
+        }
+        edit.summary().forEach(terminal.err()::println);
+        return edit.file();
     }
 
     /** The line of known_hosts. */

@@ -59,7 +59,8 @@ public final class TransactionsCommand {
                         new Pages(api, search, "transactions").newest(limit.get(), before.get(), SHORT_PAGES_MAX);
                 output.print(list, () -> table(TransactionPageDto.of(list), limit.get()));
             } else if (!index.get().matches("\\d+")) {
-                throw new WrongInputException("name one transaction by its number: history show N");
+                throw new WrongInputException(
+                        "name one transaction by its number: history show N. For the changes of a target: history -t TARGET");
             } else if (timeline.get()) { // an operation of the feature telemetry, whose records this module cannot name
                 JsonNode stages = api.send(
                                 ApiRequest.get(TransactionsApi.GET_TRANSACTION.url(index.get()) + "/timeline"))

@@ -238,6 +238,18 @@ class StoredCredentialsTest {
     }
 
     @Test
+    void hostKeysAreReadableAndTheRestOfTheirFileIsNot() {
+        String entry = LAB.replace("lab", "pinned");
+        ok("PUT", entry, "{'files': {'known_hosts': 'my swordfish too\\n[via-a@b]:830 ssh-ed25519 AAAAb swordfish'}}");
+        awaitFiles("pinned", "known_hosts");
+        assertThat(state("pinned").path("known-hosts").asText()).isEqualTo("[via-a@b]:830 ssh-ed25519 AAAAb");
+
+        ok("PUT", entry, "{'files': {'token': 'a'}}");
+        awaitFiles("pinned", "token");
+        assertThat(state("pinned").has("known-hosts")).isFalse();
+    }
+
+    @Test
     void onlyThoseWhoWriteTheServersConfigurationStoreThem() {
         server.addUser("erin", "'enterprise-administrator'");
 

@@ -89,6 +89,15 @@ class NetconfTest {
                         .err())
                 .contains("not accepted");
         assertThat(succeeds(store.runWithInput("netconf\nsecret\ny\n"))).contains("ssh-ed25519 SHA256:");
+        assertThat(succeeds(trimtab.runWithInput(
+                        "netconf\nsecret\ny\n",
+                        "credentials",
+                        "set",
+                        name,
+                        "--ask=username",
+                        "--ask=password",
+                        "--ssh-host=localhost:" + device.port())))
+                .contains("host keys kept: [127.0.0.1]:" + device.port());
         succeeds(trimtab.run(
                 "models", "add", "--from-device", host, "--credentials", name, "--name", "own", "--version", "1.0.0"));
         succeeds(trimtab.run(

@@ -90,6 +90,13 @@ final class QuestionsTest {
     }
 
     @Test
+    void modelsWithoutThePathDoNotHideTheCause() {
+        assertThat(ask("admin", "/door", "colour = 1", "").text())
+                .contains("colour")
+                .doesNotContain("aether");
+    }
+
+    @Test
     void pagesHaveEachRowOnce() {
         List<String> all = new ArrayList<>();
         String cursor = "";

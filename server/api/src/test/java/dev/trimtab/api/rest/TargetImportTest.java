@@ -176,6 +176,19 @@ final class TargetImportTest {
     }
 
     @Test
+    void sameNameAtAnotherSiteAndAddressIsAnotherDevice() {
+        add(PROBES, "name,site,ip\ncore,Köln,127.0.0.1:1");
+        String bonn = "name,site,ip\ncore,Bonn,127.0.0.1:2";
+
+        assertThat(add(PROBES + "&update", bonn).text()).contains("map-names makes it bonn-core");
+        assertThat(add(PROBES + "&update&map-names", bonn).text()).contains("is named bonn-core", "\"added\":1");
+        assertThat(target("core").at("/connection/port").asInt()).isEqualTo(1);
+        for (String moved : List.of("core,Ulm,127.0.0.1:1", "core,Ulm,127.0.0.1:3")) {
+            assertThat(add(PROBES + "&update", "name,site,ip\n" + moved).text()).contains("\"updated\":1");
+        }
+    }
+
+    @Test
     void labelsHaveTheSyntaxOfKubernetes() {
         add(PROBES + ",label:example.org/edge=", "name,label:example.org/Rack_ID\na,R1");
 

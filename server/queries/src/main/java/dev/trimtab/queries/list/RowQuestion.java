@@ -103,9 +103,11 @@ public final class RowQuestion {
 
     /** Why it fits none of the models that it has met; empty if it fits one, or has met none. */
     public Optional<String> misfitOfAll() {
+        Map<LoadedModel, String> withPath = Maps.filterKeys(misfits, model -> !lacksPath(model));
+        Map<LoadedModel, String> causes = withPath.isEmpty() ? misfits : withPath;
         return byModel.isEmpty() && !misfits.isEmpty()
                 ? Optional.of(
-                        misfits.values().stream().sorted().limit(REASONS_MAX).collect(Collectors.joining("; ")))
+                        causes.values().stream().sorted().limit(REASONS_MAX).collect(Collectors.joining("; ")))
                 : Optional.empty();
     }
 

@@ -28,7 +28,7 @@ final class DeviceNames {
     }
 
     /** Begins with the site if several sites have the name. The result may be invalid. */
-    String of(String written, String site) {
+    String of(String written, String site, AddressCell address, String proxy) {
         String name = plain(written);
         if (site.isEmpty() || !type.takes(name) || inventory.hasTargetAt(name, site)) {
             return name;
@@ -36,7 +36,9 @@ final class DeviceNames {
         String qualified = transliterated(site) + "-" + name;
         boolean wasQualified =
                 !sites.containsKey(qualified) && type.takes(qualified) && inventory.hasTargetAt(qualified, site);
-        return wasQualified || sites.get(name).size() > 1 ? qualified : name;
+        return wasQualified || sites.get(name).size() > 1 || inventory.hasTargetElsewhere(name, site, address, proxy)
+                ? qualified
+                : name;
     }
 
     /** Up to 0.5.0, Köln became koln. */

@@ -79,7 +79,7 @@ final class DeviceTable {
         if (lacksAddress) {
             fault(line, TargetFields.ADDRESS, "it is empty; skip-without-address leaves such rows out");
         }
-        String name = name(line, written, cells.getOrDefault(TargetFields.SITE, ""));
+        String name = name(line, written, mappedName(written, cells));
         Map<String, JsonNode> values = new LinkedHashMap<>();
         cells.forEach((field, text) -> {
             if (!text.isEmpty() && !field.equals(TargetFields.NAME) && !field.equals(TargetFields.ADDRESS)) {
@@ -120,9 +120,24 @@ final class DeviceTable {
         }
     }
 
-    private String name(int line, String written, String site) {
+    private String mappedName(String written, Map<String, String> cells) {
+        var address = AddressCell.parse(cells.getOrDefault(TargetFields.ADDRESS, ""));
+        String port = address.port().isEmpty() ? setting(TargetFields.PORT, cells) : address.port();
+        return names.of(
+                written,
+                setting(TargetFields.SITE, cells),
+                new AddressCell(address.host(), port),
+                setting("proxy", cells));
+    }
+
+    private String setting(String field, Map<String, String> cells) {
+        String cell = cells.getOrDefault(field, "");
+        JsonNode chosen = options.defaults().get(field);
+        return cell.isEmpty() && chosen != null ? chosen.asText() : cell;
+    }
+
+    private String name(int line, String written, String name) {
         LeafType type = fields.leaf(TargetFields.NAME).orElseThrow().type();
-        String name = names.of(written, site);
         Integer earlier = lines.putIfAbsent(name, line);
         if (!type.takes(name)) {
             fault(

@@ -20,6 +20,20 @@ record Inventory(List<ModelId> models, Function<Path, List<String>> system) {
                 .contains(site);
     }
 
+    /** Whether the target has both another site and another address. With only one of them, it has moved. */
+    boolean hasTargetElsewhere(String name, String site, AddressCell address, String proxy) {
+        return differs(name, "label[name=site]/value", site)
+                && (differs(name, "connection/address", address.host())
+                        || differs(name, "connection/port", address.port())
+                        || differs(name, "connection/proxy", proxy));
+    }
+
+    private boolean differs(String target, String leaf, String value) {
+        return !value.isEmpty()
+                && values("/system/targets/target[name=" + target + "]/" + leaf).stream()
+                        .anyMatch(stored -> !stored.equalsIgnoreCase(value));
+    }
+
     boolean hasLabel(String name) {
         return !values("/system/targets/target[name=*]/label[name=" + name + "]/value")
                 .isEmpty();

@@ -91,7 +91,7 @@ final class TargetImportPlan {
                 if (!table.columns.has(field) && !device.values().containsKey(field)) {
                     throw Faults.unreadable(
                             DeviceTable.at(device.line()) + device.name()
-                                    + " is a new target; correct the name, or give the name and version of one of the server's models");
+                                    + " is a new target; correct the name, or choose one of the server's models (--model NAME/VERSION)");
                 }
             }
         }

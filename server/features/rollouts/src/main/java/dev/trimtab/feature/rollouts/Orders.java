@@ -83,7 +83,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                                         .asText(first.path("target").asText()),
                         TITLE_MAX,
                         "...")
-                + (operations.size() > 1 ? " and " + (operations.size() - 1) + " more" : "");
+                + (operations.size() > 1 ? " (the first of " + operations.size() + " edits)" : "");
         requireCanGoOut(tried.result());
         return order(title, author, comment, policy, places(members, tried.result()), all, null)
                 .startingNow(kernel.targets());
