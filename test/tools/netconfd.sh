@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs netconfd behind an OpenSSH server on 127.0.0.1, until it gets a signal. Install both with: test/tools/install.sh netconfd
+# Runs netconfd behind an OpenSSH server on 127.0.0.1, until it gets a signal or its parent ends.
+# Install both with: test/tools/install.sh netconfd
 #
 #   test/tools/netconfd.sh FOLDER PORT [OPTION OF NETCONFD]...      such as --module=lamp --target=running --with-startup=true
 #

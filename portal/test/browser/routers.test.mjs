@@ -162,7 +162,9 @@ it('refuses a new login for a list that only updates targets', async () => {
   const page = await portal.signedIn('add-routers');
   await page.getByLabel('A device list').check();
   await page.getByLabel('Update existing targets').check();
-  await page.getByLabel('CSV or XLSX file').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('name,site\nnorth-1,Ulm') });
+  await page
+    .getByLabel('CSV or XLSX file')
+    .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from('name,site\nnorth-1,Ulm') });
   await page.getByLabel('Password').fill('secret');
   await page.getByText('A new login is only for new routers').waitFor();
   assert.equal(await button(page, 'Update').isDisabled(), true);

@@ -53,7 +53,13 @@ export class PortsCard {
         return { place, name: entryTitle({}, place.at(-1)!.keys), state: portCell(entry, state).toLowerCase(), cells };
       });
       rows.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
-      return { count, rows, isUnreported: !count && isState(schema), hasState: state.length > 0, titles: columns.map(([field]) => titleOf(field.name, field.schema)) };
+      return {
+        count,
+        rows,
+        isUnreported: !count && isState(schema),
+        hasState: state.length > 0,
+        titles: columns.map(([field]) => titleOf(field.name, field.schema)),
+      };
     },
   });
   protected readonly shown = latest(this.ports, this.target);

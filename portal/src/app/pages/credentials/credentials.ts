@@ -45,7 +45,9 @@ export class CredentialsPage {
       return (found?.credential ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
     },
   });
-  protected readonly pinned = computed(() => new Map((this.all.hasValue() ? this.all.value() : []).map(one => [one.name, one.state?.['known-hosts'] ?? ''])));
+  protected readonly pinned = computed(
+    () => new Map((this.all.hasValue() ? this.all.value() : []).map(one => [one.name, one.state?.['known-hosts'] ?? ''])),
+  );
 
   constructor() {
     refresh(() => this.all.reload());

@@ -77,7 +77,9 @@ export class AddRouters {
   private readonly knownHosts = computed(() => (this.stored.hasValue() && this.stored.value()['known-hosts']) || '');
   protected readonly pinnedHosts = computed(() => hostsOf(this.knownHosts()));
   /** The routers whose host keys the chosen credentials lack. */
-  protected readonly unpinned = computed(() => this.stored.hasValue() && !this.stored.value()['hidden-by-folder'] ? unpinned(this.knownHosts(), this.netconfRouters()) : []);
+  protected readonly unpinned = computed(() =>
+    this.stored.hasValue() && !this.stored.value()['hidden-by-folder'] ? unpinned(this.knownHosts(), this.netconfRouters()) : [],
+  );
   private readonly endpoints = computed(() =>
     JSON.stringify(
       this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy]),
@@ -111,7 +113,8 @@ export class AddRouters {
     if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
     if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
     if (!this.hasNewLogin()) return '';
-    if (!list.added) return username || password ? 'A new login is only for new routers. Clear it, and change the existing one under Credentials.' : '';
+    if (!list.added)
+      return username || password ? 'A new login is only for new routers. Clear it, and change the existing one under Credentials.' : '';
     if (!username || !password) return 'Enter the user and the password.';
     return protocol === 'gnmi' && !ca.trim() ? "Paste the CA certificate, or the router's own if it is self-signed." : '';
   });
@@ -137,7 +140,12 @@ export class AddRouters {
   private async commit(): Promise<void> {
     const asked = this.lacksModel() ? this.netconfRouters() : this.routers();
     const login = this.unpinned().length ? { credentials: NEW_LOGIN, extended: this.credentials() } : {};
-    const answers = await this.onboarding.prepare({ ...this.answers(), ...login, model: this.model() }, asked, this.keys(), this.lacksModel());
+    const answers = await this.onboarding.prepare(
+      { ...this.answers(), ...login, model: this.model() },
+      asked,
+      this.keys(),
+      this.lacksModel(),
+    );
     const source = sourceOf(answers, this.file(), this.columns())!;
     this.onboarding.step.set('Adding…');
     if (!this.warnings()) {
