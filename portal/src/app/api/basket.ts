@@ -33,6 +33,7 @@ export class Basket {
 
   /** Ends when it is known what is in it. */
   readonly loaded = this.follow();
+  readonly loading = resource({ loader: () => this.loaded }).isLoading;
 
   constructor() {
     inject(Events).on(

@@ -146,7 +146,7 @@ export class Onboarding {
         throw Problem.local('New routers need a review here, and are not contacted before it. Choose their model yourself.');
       }
       if (outcome === 'ok' || outcome === 'not-tried') return { router, modules };
-      failures.push(message);
+      failures.push(login ? message.replace(` of the credentials '${login.name}'`, '') : message); // they are not stored yet
     }
     throw Problem.local([...new Set(failures)].join(' '));
   }

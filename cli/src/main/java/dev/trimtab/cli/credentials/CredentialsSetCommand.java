@@ -73,7 +73,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(
             names = "--forget-host",
             paramLabel = "HOST[:PORT]",
-            description = "drops the keys of this host. Also via-PROXY@HOST, or a fingerprint")
+            description =
+                    "drops the keys of this host, so that its next login fails; an open session stays. Also via-PROXY@HOST, or a fingerprint")
     private List<String> forgotten = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
@@ -134,6 +135,9 @@ final class CredentialsSetCommand implements Callable<Integer> {
             edit.pin(acceptedKey(api, host));
         }
         edit.summary().forEach(terminal.err()::println);
+        if (!forgotten.isEmpty()) {
+            terminal.err().println("an open session to such a host stays; to end it, remove its target");
+        }
         return edit.file();
     }
 
@@ -162,7 +166,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
             add(files, file, terminal.password(file + ": "));
         }
         if (files.isEmpty()) {
-            throw new WrongInputException("name at least one file, a folder with files, or --ask FILE");
+            throw new WrongInputException("name at least one file, a folder with files, or --ask FILE"
+                    + (hosts.isEmpty() && forgotten.isEmpty() ? "" : "; to change host keys, enter the login again"));
         }
         return files;
     }

@@ -26,7 +26,7 @@ public final class JsonLog extends EcsEncoder {
     /** The keys whose values are names, paths and numbers. All others may quote a value, and are left out. */
     static final Set<String> WITHOUT_VALUES = Set.of("""
             adapter address alarm byte bytes cause certificate cluster commit controller core count dependency differences edge
-            failures file first folder former from index instance issuer kept key-id kind leaves loop member model ms owner part path
+            failures file fingerprint first folder former from index instance issuer kept key-id kind leaves loop member model ms owner part path
             plugin port principal processor-percent processors reference release repository revision segment slice stage
             system target targets term tls to transaction user version workflow""".split("\\s+"));
 
