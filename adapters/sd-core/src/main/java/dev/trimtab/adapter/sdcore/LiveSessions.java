@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.HashMap;
@@ -57,8 +58,9 @@ final class LiveSessions {
         Map<URI, List<WantedObject>> slicesBefore = accepted(all, Kinds.NETWORK_SLICE);
         Map<URI, List<WantedObject>> registrations = accepted(all, Kinds.REGISTRATIONS);
         accepted(all, Kinds.DEVICE_GROUP).forEach((core, groupsBefore) -> {
-            List<WantedObject> groupsAfter = groups.getOrDefault(core, List.of());
-            List<WantedObject> slicesAfter = slices.getOrDefault(core, List.of());
+            URI now = groups.containsKey(core) ? core : rerouted(core, groupsBefore.getFirst(), groups);
+            List<WantedObject> groupsAfter = groups.getOrDefault(now, List.of());
+            List<WantedObject> slicesAfter = slices.getOrDefault(now, List.of());
             if (groupsBefore.equals(groupsAfter) && slicesAfter.equals(slicesBefore.get(core))) {
                 return;
             }
@@ -71,6 +73,17 @@ final class LiveSessions {
                             endable)
                     .tell();
         });
+    }
+
+    /** The same core by another proxy, if that has the group now. */
+    private static URI rerouted(URI core, WantedObject group, Map<URI, List<WantedObject>> groups) {
+        return groups.values().stream()
+                .flatMap(List::stream)
+                .filter(one -> one.origin().equals(group.origin()))
+                .map(WantedObject::system)
+                .filter(system -> ProxiedUri.atSite(system).equals(ProxiedUri.atSite(core)))
+                .findAny()
+                .orElse(core);
     }
 
     private static Map<URI, List<WantedObject>> accepted(Combination all, ObjectKind kind) {

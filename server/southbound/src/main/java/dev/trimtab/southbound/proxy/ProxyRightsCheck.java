@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.proxy;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -12,9 +13,11 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whoever gives a proxy to a target must be able to read that proxy. So a tenant who manages its own targets cannot enter another's site. */
+/** Whoever gives a proxy to a target, or takes it away, must be able to read that proxy. So a tenant who manages its own targets cannot enter another's site. */
 public record ProxyRightsCheck(Authorizer authorizer) implements AdmissionCheck {
     @Override
     public Check place() {
@@ -25,28 +28,29 @@ public record ProxyRightsCheck(Authorizer authorizer) implements AdmissionCheck 
     public Verdict check(Write write) {
         List<Violation> violations = new ArrayList<>();
         for (TargetSettings next : write.changedSettings()) {
-            List<String> before = write.targets().settings(next.target()).stream()
-                    .flatMap(ProxyRightsCheck::proxies)
-                    .toList();
-            proxies(next)
-                    .filter(proxy -> !before.contains(proxy)
-                            && !authorizer
-                                    .decide(write.command().principal(), Action.READ, TargetId.SYSTEM)
-                                    .allows(ProxyList.path(proxy)))
+            Set<String> before = write.targets()
+                    .settings(next.target())
+                    .map(ProxyRightsCheck::proxies)
+                    .orElse(Set.of());
+            Sets.symmetricDifference(before, proxies(next)).stream()
+                    .filter(proxy -> !authorizer
+                            .decide(write.command().principal(), Action.READ, TargetId.SYSTEM)
+                            .allows(ProxyList.path(proxy)))
                     .forEach(proxy -> violations.add(new Violation(
                             TargetCatalog.entry(next.target()),
                             "proxy",
                             null,
-                            "using the proxy " + proxy + " needs the right to read " + ProxyList.path(proxy),
+                            "adding or removing the proxy " + proxy + " needs the right to read "
+                                    + ProxyList.path(proxy),
                             null)));
         }
         return Verdict.ofSettings(violations);
     }
 
-    private static Stream<String> proxies(TargetSettings target) {
+    private static Set<String> proxies(TargetSettings target) {
         return target.backends().values().stream()
                 .flatMap(connection ->
                         Stream.concat(Stream.ofNullable(connection.proxy()), ProxyList.ofAdapter(connection)))
-                .distinct();
+                .collect(Collectors.toSet());
     }
 }

@@ -40,7 +40,7 @@ final class Previews {
         List<Preview> previews = new ArrayList<>();
         for (Reroute reroute : Reroute.find(wanted, ledger, client)) {
             if (wanted.getOrDefault(reroute.to(), SystemContent.NOTHING).refusal() == null) {
-                of(reroute).ifPresent(preview -> {
+                of(reroute, Change.objects(wanted, ledger, reroute.from())).ifPresent(preview -> {
                     previews.add(preview);
                     systems.removeAll(List.of(reroute.from(), reroute.to()));
                 });
@@ -62,9 +62,15 @@ final class Previews {
     }
 
     /** Empty if it is a move to another system, or if that is not known. */
-    private Optional<Preview> of(Reroute reroute) {
+    private Optional<Preview> of(Reroute reroute, List<WantedObject> staying) {
         String text = "takes the place of " + reroute.from()
-                + ", and nothing is deleted for that. Other changes of this system have no preview\n"
+                + ", and nothing is deleted for that. Updates in the same change have no preview\n"
+                + ledger.dropped(reroute.from(), staying).stream()
+                        .map(WantedObject::key)
+                        .filter(key -> !reroute.keys().containsKey(key)
+                                && key.endpoint().equals(reroute.from()))
+                        .map(key -> (isReleased(key) ? "release " : "delete ") + key + "\n")
+                        .collect(Collectors.joining())
                 + client.unverifiable()
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
@@ -74,7 +80,8 @@ final class Previews {
                     ? Optional.of(new Preview(reroute.to().toString(), text, false))
                     : Optional.empty();
         } catch (BackendException e) {
-            return Optional.of(failure(reroute.to(), e)).filter(_ -> e instanceof BackendRefusedException);
+            return Optional.of(failure(reroute.to(), e))
+                    .filter(_ -> e instanceof BackendRefusedException || reroute.keepsAddress());
         }
     }
 

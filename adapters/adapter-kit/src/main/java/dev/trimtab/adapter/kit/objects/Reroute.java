@@ -87,7 +87,7 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
      * @throws BackendRefusedException if only the proxy is new, and an object is missing
      */
     boolean isSameSystem(SystemClient client, Ledger ledger) throws BackendException {
-        boolean keepsAddress = ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));
+
         ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
         List<ObjectKey> readable = keys.values().stream()
                 .filter(key -> key.endpoint().equals(to)
@@ -101,18 +101,22 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
         }
         Optional<ObjectKey> missing =
                 readable.stream().filter(key -> !held.containsKey(key)).findFirst();
-        if (keepsAddress && missing.isPresent()) {
+        if (keepsAddress() && missing.isPresent()) {
             throw new BackendRefusedException(
                     to + " may be another system than " + from + ": there is no " + client.nameInLog(missing.get())
                             + ". Check the proxy. To move to another system, remove the endpoint first");
         }
-        return keepsAddress
+        return keepsAddress()
                 || (missing.isEmpty()
                         && keys.entrySet().stream()
                                 .anyMatch(key -> isHeld(
                                         client,
                                         ledger.settledBody(key.getKey()).orElse(null),
                                         held.get(key.getValue()))));
+    }
+
+    boolean keepsAddress() {
+        return ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));
     }
 
     private static boolean isHeld(SystemClient client, @Nullable JsonNode sent, @Nullable JsonNode held) {
