@@ -69,8 +69,19 @@
           --modules="{{ modules }}" --install-modules="{{ modules }}" boot/grub/grub.cfg={{ gate | quote }}/disk.cfg
         creates: "{{ omit if script is changed else loader }}"
 
-    - name: Copy the machines' files
-      ansible.builtin.copy: {src: "{{ generated }}/boot", dest: "{{ gate }}/", mode: "0644", directory_mode: "0755"}
+    - name: Copy the machines' files, as one archive
+      ansible.builtin.shell:
+        chdir: "{{ gate }}"
+        stdin: "{{ lookup('pipe', 'tar -czf - -C ' + generated | quote + ' boot | base64') }}"
+        cmd: |
+          set -e
+          rm -rf staged && mkdir -p staged boot
+          base64 -d | tar -xzf - --no-same-owner -C staged
+          chmod -R u=rwX,go=rX staged/boot
+          diff -rq boot staged/boot || { mv boot staged/old && mv staged/boot boot; }
+          rm -r staged
+      register: differences
+      changed_when: differences.stdout != ""
 
     - name: Copy the gate's token
       ansible.builtin.copy: {src: "{{ trimtab_token_file }}", dest: "{{ gate }}/token", mode: "0600"}

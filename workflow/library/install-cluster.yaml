@@ -7,7 +7,7 @@ value:
     - {name: jenkins, value: 'https://jenkins.example.org'}
     - {name: job, value: install-kubernetes} # with the parameters SITE and CLUSTER
     - {name: credentials, value: jenkins}
-    - {name: within, value: PT4H} # for the machines, and again for the job
+    - {name: within, value: PT4H} # for each machine, and again for the job
   definition: |
     document:
       dsl: 1.0.0
@@ -16,6 +16,8 @@ value:
       version: 1.0.0
       title: Install a cluster
       summary: Waits until all machines of a cluster are ready, then runs the Jenkins job that installs Kubernetes.
+      metadata:
+        key: .target + " " + .site + " " + .cluster
     input:
       schema:
         format: json
@@ -40,7 +42,14 @@ value:
           if: .places == []
           raise:
             error: {type: 'https://trimtab.dev/problems/not-found', status: 404, title: 'The site has no such cluster, or the cluster has no nodes'}
-      - awaitMachines:
+      - awaitEach: # so that the instance names the machine that it waits for
+          for: {each: machine, in: .places}
+          do:
+            - awaitMachine:
+                call: trimtab.require
+                with: {places: '${ [$machine] }', condition: .status == "ready", within: '${ $settings.within }'}
+          output: {as: $input}
+      - awaitAllAtOnce:
           call: trimtab.require
           with: {places: '${ .places }', condition: .status == "ready", within: '${ $settings.within }'}
           output: {as: '$input | {site, cluster}'}

@@ -56,10 +56,14 @@ it('requests an installation, and shows how far each machine is', async () => {
     .click();
   await page.getByRole('button', { name: 'Install', exact: true }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('combobox', { name: 'Erase disk' }).selectOption('true');
   await dialog.getByRole('button', { name: 'Install', exact: true }).click();
   await dialog.getByText('may erase all its disks').waitFor();
+  await portal.picture(page, 'confirm an installation');
+  await dialog.getByRole('button', { name: 'Confirm' }).click();
   await dialog.getByRole('button', { name: 'Close' }).click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Install', exact: true }).waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Installation: / }).count(), 0);
 
   await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Machines', exact: true }).click();
   await page.getByRole('row', { name: /^node1 .*Requested by/ }).waitFor();

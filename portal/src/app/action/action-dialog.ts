@@ -29,7 +29,7 @@ export async function showDialog(injector: Injector, data: Call): Promise<boolea
   return !!(await firstValueFrom(dialog.afterClosed()));
 }
 
-/** The form of an action's input, and then its output. */
+/** The form of an action's input, then the confirmation that it may ask for, and then its output. */
 @Component({
   selector: 'tt-action-dialog',
   imports: [ActionOutput, NodeForm, ProblemNote],
@@ -41,19 +41,28 @@ export async function showDialog(injector: Injector, data: Call): Promise<boolea
       <tt-action-output [schema]="action.output" [value]="value" />
       <div class="row form-actions"><button #close type="button" class="button main" (click)="dialog.close(true)">Close</button></div>
     } @else {
-      <p class="soft">{{ action.input.description }} It takes effect at once.</p>
+      <p class="soft">{{ action.input.description }} {{ asksFirst ? 'Nothing happens until you confirm.' : 'It takes effect at once.' }}</p>
       @if (attempt.failure(); as error) {
         <tt-problem [error]="error" />
       }
-      <tt-node-form
-        [document]="document"
-        [target]="action.target"
-        [path]="path"
-        [action]="title"
-        [save]="save"
-        [asJson]="hasLists"
-        (cancelled)="dialog.close()"
-      />
+      @if (confirmation(); as text) {
+        <p role="alert">{{ text }}</p>
+        <div class="row form-actions">
+          <button type="button" class="button danger" [disabled]="attempt.isBusy()" (click)="save()">Confirm</button>
+          <button #close type="button" class="button" [disabled]="attempt.isBusy()" (click)="dialog.close()">Cancel</button>
+        </div>
+      } @else {
+        <tt-node-form
+          [document]="document"
+          [target]="action.target"
+          [path]="path"
+          [action]="title"
+          [save]="save"
+          [asJson]="hasLists"
+          [omitted]="asksFirst ? ['confirmation'] : []"
+          (cancelled)="dialog.close()"
+        />
+      }
     }
   `,
   host: { class: 'dialog', '(keydown.escape)': 'escape()' },
@@ -70,6 +79,8 @@ export class ActionDialog {
   protected readonly document = new NodeDocument(layout(this.action.input), this.call.input);
   /** A form has no controls for lists; its JSON has them. */
   protected readonly hasLists = this.document.layout.lists.length > 0;
+  protected readonly asksFirst = [this.action.input, this.action.output].every(schema => schema.properties?.['confirmation']);
+  protected readonly confirmation = signal<unknown>(undefined);
   protected readonly attempt = new Attempt();
   protected readonly output = signal<Record<string, unknown> | undefined>(undefined);
 
@@ -79,11 +90,15 @@ export class ActionDialog {
   }
 
   protected readonly save = async (): Promise<Violation[]> => {
-    const input = objectOf('', this.document.layout, this.document.draft());
+    const confirmation = this.confirmation();
+    const input = { confirmation, ...objectOf('', this.document.layout, this.document.draft()) };
     const isDone = await this.attempt.run(async () => {
-      this.output.set(await this.api.call(this.action.target, this.action.path, input).catch(ofCall));
+      const output = await this.api.call(this.action.target, this.action.path, input).catch(ofCall);
+      if (this.asksFirst && !confirmation && output['confirmation']) this.confirmation.set(output['confirmation']);
+      else this.output.set(output);
       afterNextRender(() => this.close()?.nativeElement.focus(), { injector: this.injector });
     });
+    if (!isDone) this.confirmation.set(undefined);
     return isDone ? [] : Problem.from(this.attempt.failure()).violations;
   };
 

@@ -5,5 +5,5 @@ export function placesOfActions(node: Schema, key = ''): string[] {
   const below = members(node)
     .filter(([, member]) => member['x-yang-kind'] === 'container')
     .flatMap(([name, member]) => placesOfActions(member, key ? `${key}/${name}` : name));
-  return (node.items ?? node)['x-yang-actions']?.length ? [key, ...below] : below;
+  return (node.items ?? node)['x-yang-actions']?.length && !node['x-hint']?.['no-buttons'] ? [key, ...below] : below;
 }

@@ -86,6 +86,8 @@ export interface Hint {
   template?: string;
   /** What a duplicate of an entry leaves out. */
   'copy-without'?: string[];
+  /** Its actions are only for programs. */
+  'no-buttons'?: boolean;
   guide?: Guide;
   /** These show how a target is; `trimtab-views.yang` describes them. */
   health?: HealthRule[];

@@ -3,6 +3,9 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.backup.LastRestore;
+import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -13,6 +16,7 @@ import dev.trimtab.workflow.ProblemException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 
 /** A step {@code trimtab.call}: the call of a YANG action, which is made at most once. */
 record ActionStep(TargetId target, Path path, JsonNode input) {
@@ -42,6 +46,25 @@ record ActionStep(TargetId target, Path path, JsonNode input) {
                     504,
                     "the server stopped while it called " + this + ", which may have taken effect"));
         }
+    }
+
+    /** Refuses a confirmation that may have been given after the backup too. A restore also repeats triggers and schedules. */
+    void requireNoReplay(RecordStore store, Instant began) throws ProblemException {
+        if (!input.has(ActionCall.CONFIRMATION)) {
+            return;
+        }
+        if (LastRestore.isAfter(store, began)) {
+            throw replay("this work began before the restore. Check that, and start a new instance");
+        }
+        if (LastRestore.of(store)
+                .filter(last -> last.acknowledgedBy().isEmpty())
+                .isPresent()) {
+            throw replay("nobody has acknowledged the restore. See 'trimtab restore-report'");
+        }
+    }
+
+    private ProblemException replay(String why) {
+        return new ProblemException(Problem.standard("runtime", 409, this + " may have been called already: " + why));
     }
 
     /** Makes the call, and gives the output. */

@@ -273,7 +273,8 @@ final class InstanceExecutor {
     }
 
     private interface Act {
-        @Nullable State get() throws ProblemException;
+        @Nullable
+        State get() throws ProblemException;
     }
 
     /** Pauses in place of a step for which whoever started the instance has lost the right. An undo was agreed with its change. */
@@ -389,6 +390,7 @@ final class InstanceExecutor {
         State idle = Engine.remember(state, ActionStep.memo(false), "");
         state = idle;
         step.requireNew(call);
+        step.requireNoReplay(parts.store(), began(kept.instance()));
         State begun = Engine.remember(idle, ActionStep.memo(true), "the action " + step);
         state = begun;
         if (!save() || !state.equals(begun)) {
@@ -409,6 +411,14 @@ final class InstanceExecutor {
             }
             throw new ProblemException(Problems.of(e.failure()));
         }
+    }
+
+    /** The start of the outermost instance that waits for this one. */
+    private Instant began(Instance instance) {
+        return Optional.ofNullable(instance.parent())
+                .flatMap(instances::find)
+                .map(parent -> began(parent.instance()))
+                .orElse(instance.started());
     }
 
     private VisibleTarget visible(String target) {

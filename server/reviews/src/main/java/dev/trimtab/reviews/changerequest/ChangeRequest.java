@@ -65,7 +65,7 @@ public record ChangeRequest(
         WAITING,
         APPROVED,
         REJECTED,
-        /** Its change set was edited or discarded, or its author has no reviewers any more. */
+        /** Its change set was edited or discarded, its author has no reviewers any more, or it is a call from before a restore. */
         OUTDATED,
         EXPIRED,
         COMMITTED;
@@ -96,7 +96,8 @@ public record ChangeRequest(
     public record Decision(
             String by,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String account,
 
             boolean approves,
             Instant time,

@@ -29,6 +29,7 @@ import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.engine.failure.Failure;
@@ -223,6 +224,9 @@ final class RequestStore {
                 && request.draft().version() != 0
                 && draft(request).isEmpty()) {
             return Status.OUTDATED;
+        }
+        if (request.callsAction() && LastRestore.isAfter(store, request.created())) {
+            return Status.OUTDATED; // it may have been used since the backup, and no restore undoes a call
         }
         return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
     }

@@ -40,6 +40,11 @@ public record LastRestore(
         return of(store).filter(last -> last.paused.contains(work)).isPresent();
     }
 
+    /** Whether there was a restore after a time. What began then may have gone on in the history that is lost. */
+    public static boolean isAfter(RecordStore store, Instant time) {
+        return of(store).filter(last -> last.time.isAfter(time)).isPresent();
+    }
+
     public LastRestore resuming(String work) {
         return new LastRestore(
                 time, isFromGit, holds, firstTransaction, Sets.difference(paused, Set.of(work)), acknowledgedBy);

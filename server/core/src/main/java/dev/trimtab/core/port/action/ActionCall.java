@@ -19,6 +19,9 @@ import dev.trimtab.model.TargetId;
  * @param input valid, with plain names and with defaults; an empty object if there is none
  */
 public record ActionCall(Principal principal, TargetId target, Path path, SchemaAction action, JsonNode input) {
+    /** The leaf of an input that repeats the same leaf of a preview's output. */
+    public static final String CONFIRMATION = "confirmation";
+
     /** Keeps the digits of a decimal64. */
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);

@@ -17,12 +17,9 @@ record GateActions(Installations installations) {
         return installations.with(call, slot -> {
             Machine machine = slot.machine();
             Installations.Permit permit = slot.permit().orElseThrow(() -> machine.refusal("it has no open request"));
-            InstallPlan plan = machine.plan();
+            InstallPlan plan = slot.plan();
             if (!plan.macs().contains(mac)) {
                 throw machine.refusal("it has no port " + mac + " to boot from");
-            }
-            if (!plan.fingerprint().equals(permit.fingerprint())) {
-                throw withdraw(slot, "its settings have changed since the request");
             }
             if (!plan.fingerprint().equals(call.input().path("fingerprint").asText())) {
                 throw withdraw(slot, "the management server has outdated files. Run its playbook");

@@ -53,6 +53,15 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
         return new Installation(Phase.OVERDUE, time, time, why, macs, tokenHash);
     }
 
+    String status() {
+        return phase.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether the machine got the installer and has not reported, however long ago. */
+    boolean mayBeRunning() {
+        return !tokenHash.isEmpty();
+    }
+
     boolean isOpen() {
         return phase == Phase.REQUESTED || phase == Phase.INSTALLING;
     }
@@ -85,7 +94,7 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
     ObjectNode state() {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
-                .put("status", phase.name().toLowerCase(Locale.ROOT))
+                .put("status", status())
                 .put("since", since.toString())
                 .put("message", message);
         return isOpen() ? json.put("deadline", deadline.toString()) : json;

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.machines;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.provisioning.configrepo.InstallPlan;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.Table;
@@ -9,6 +10,7 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -40,6 +42,7 @@ final class Installations {
     private final Kernel kernel;
     private final Table<Installation> table;
     private final Map<Resource, Permit> permits = new HashMap<>();
+    private final Plans plans = new Plans();
 
     /** Only of the targets that have records. */
     private final Map<TargetId, Shown> shown = new ConcurrentHashMap<>();
@@ -74,12 +77,16 @@ final class Installations {
             return machine;
         }
 
+        InstallPlan plan() {
+            return plans.of(machine);
+        }
+
         Instant now() {
             return now;
         }
 
         Optional<Installation> get() {
-            return table.get(id.toString()).flatMap(this::current);
+            return table.get(id.toString()).flatMap(this::update);
         }
 
         Optional<Permit> permit() {
@@ -102,7 +109,16 @@ final class Installations {
             table.remove(id.toString());
         }
 
-        /** What a record means now; empty if its machine or its hardware is gone. */
+        /** Stores what time and changes have made of a record. */
+        private Optional<Installation> update(Installation stored) {
+            Optional<Installation> current = current(stored);
+            if (!current.equals(Optional.of(stored))) {
+                current.ifPresentOrElse(this::put, this::remove);
+            }
+            return current;
+        }
+
+        /** What a record means now; empty if its machine is gone. */
         private Optional<Installation> current(Installation stored) {
             if (!machine.node().exists()) {
                 return Optional.empty();
@@ -115,17 +131,33 @@ final class Installations {
             }
             boolean isReplaced =
                     !one.macs().isEmpty() && machine.macs().stream().noneMatch(one.macs()::contains);
-            return isReplaced && one.phase() == Phase.READY ? Optional.empty() : Optional.of(one);
+            return Optional.of(
+                    isReplaced && one.phase() == Phase.READY
+                            ? one.overdue(
+                                    now, "Its MAC addresses have changed. If it is still installed, call mark-ready.")
+                            : one);
         }
 
         private Optional<String> withdrawal(Installation request) {
-            if (!permits.containsKey(id)) {
+            Permit permit = permits.get(id);
+            if (permit == null) {
                 return Optional.of("the server has restarted, or has another leader");
             }
             if (!request.macs().equals(machine.macs())) {
                 return Optional.of("the machine's MAC addresses have changed");
             }
+            if (!hasFilesOf(permit)) {
+                return Optional.of("the machine's boot files have changed");
+            }
             return machine.protector().map(protector -> "the " + protector + " protects the machine");
+        }
+
+        private boolean hasFilesOf(Permit permit) {
+            try {
+                return plan().fingerprint().equals(permit.fingerprint());
+            } catch (FailureException _) {
+                return false; // it has no boot files any more
+            }
         }
     }
 
@@ -152,6 +184,11 @@ final class Installations {
     /** Whether {@link #all} has the installations of this target. */
     boolean knows(TargetId target) {
         return isStarted && !Shown.UNREAD.equals(shown.get(target));
+    }
+
+    /** Changes with each restore. */
+    long generation() {
+        return kernel.store().jumps().newest();
     }
 
     boolean hasNoTargets() {
@@ -207,12 +244,7 @@ final class Installations {
         Map<Resource, Installation> machines = new HashMap<>();
         for (Table.Row<Installation> row : table.rows(target + ":")) {
             var slot = new Slot(Resource.parse(row.id()), view);
-            Installation stored = row.value();
-            Optional<Installation> current = slot.current(stored);
-            if (!current.equals(Optional.of(stored))) {
-                current.ifPresentOrElse(slot::put, slot::remove);
-            }
-            current.ifPresent(one -> machines.put(slot.id, one));
+            slot.update(row.value()).ifPresent(one -> machines.put(slot.id, one));
         }
         var next = new Shown(view.snapshot().transaction(), machines);
         Shown before = machines.isEmpty() ? shown.remove(target) : shown.put(target, next);

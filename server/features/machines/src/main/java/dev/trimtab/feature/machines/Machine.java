@@ -3,8 +3,6 @@ package dev.trimtab.feature.machines;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import dev.trimtab.adapter.provisioning.configrepo.InstallPlan;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.read.VisibleTarget;
@@ -22,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** A device or virtual machine, as one revision of its target has it. */
@@ -34,12 +31,21 @@ record Machine(TargetView view, Path path) {
         return nameAt(1);
     }
 
+    String siteName() {
+        return nameAt(0);
+    }
+
+    String status() {
+        String status = node().text("status");
+        return status.isEmpty() ? "active" : status;
+    }
+
     private String nameAt(int depth) {
         return Objects.requireNonNull(path.elements().get(depth).keys().get("name"));
     }
 
     private DataNode site() {
-        return DataNode.root(view, Content.CONFIG).entry("site", "name", nameAt(0));
+        return DataNode.root(view, Content.CONFIG).entry("site", "name", siteName());
     }
 
     DataNode node() {
@@ -57,7 +63,7 @@ record Machine(TargetView view, Path path) {
 
     /** What protects it while it is in service, such as {@code site berlin}. */
     Optional<String> protector() {
-        if (!Set.of("", "active").contains(node().text("status"))) {
+        if (!status().equals("active")) {
             return Optional.empty();
         }
         Stream<String> ofCluster = site().entries("cluster").stream()
@@ -72,17 +78,13 @@ record Machine(TargetView view, Path path) {
         return entry.text("protected").equals("true") ? Stream.of(kind + " " + entry.text("name")) : Stream.empty();
     }
 
-    /** @throws FailureException with {@code FailedPrecondition} if it cannot be installed */
-    InstallPlan plan() {
+    /** Its site, with what that refers to. */
+    ConfigNode siteConfiguration() {
         ObjectNode root = JSON.createObjectNode();
-        add(root, "site", nameAt(0));
+        add(root, "site", siteName());
         add(root, "organisation", site().text("organisation"));
         site().entries("device", "type").keySet().forEach(type -> add(root, "device-type", type));
-        try {
-            return InstallPlan.of(ConfigNode.root(root), nameAt(0), name());
-        } catch (UntranslatableException e) {
-            throw refusal(e.violations().getFirst().message());
-        }
+        return ConfigNode.root(root);
     }
 
     private void add(ObjectNode root, String list, String name) {

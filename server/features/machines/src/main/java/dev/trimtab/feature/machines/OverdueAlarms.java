@@ -11,7 +11,8 @@ import java.util.List;
 /** Machines whose installation has not led to a report. */
 record OverdueAlarms(Installations installations) implements AlarmSource {
     private static final AlarmType OVERDUE = new AlarmType(
-            "machine-overdue", "Check the machine's console. Then request the installation again, or cancel it.");
+            "machine-overdue",
+            "Check the machine's console. Then mark it ready, or cancel the installation and request another.");
 
     @Override
     public String name() {

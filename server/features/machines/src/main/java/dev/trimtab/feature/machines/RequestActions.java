@@ -3,17 +3,15 @@ package dev.trimtab.feature.machines;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.adapter.provisioning.configrepo.InstallPlan;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionHandler;
-import dev.trimtab.feature.machines.Installation.Phase;
 import java.time.Duration;
 
 /** The actions that people call: {@code install}, and the two that end an installation. */
 record RequestActions(Installations installations) implements ActionHandler {
     @Override
     public boolean isDryRun(ActionCall call) {
-        return !call.input().path("erase-disk").asBoolean();
+        return !call.input().has(ActionCall.CONFIRMATION);
     }
 
     @Override
@@ -21,17 +19,18 @@ record RequestActions(Installations installations) implements ActionHandler {
         return installations.with(call, slot -> {
             requireAllowed(slot);
             Machine machine = slot.machine();
-            InstallPlan plan = machine.plan();
-            ObjectNode output = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("requested", !isDryRun(call))
-                    .put("effect", effect(machine, plan));
+            String confirmation = Confirmation.of(slot, installations.generation());
+            ObjectNode output = JsonNodeFactory.instance.objectNode();
             if (isDryRun(call)) {
-                return output;
+                return output.put(ActionCall.CONFIRMATION, confirmation);
+            }
+            if (!confirmation.equals(call.input().path(ActionCall.CONFIRMATION).asText())) {
+                throw machine.refusal(
+                        "the confirmation is wrong, used or outdated. Call install without it for a new one");
             }
             var request = Installation.requested(
                     slot.now(), minutes(call, "boot-within"), call.principal().subject(), machine.macs());
-            slot.put(request, new Installations.Permit(plan.fingerprint(), minutes(call, "ready-within")));
+            slot.put(request, new Installations.Permit(slot.plan().fingerprint(), minutes(call, "ready-within")));
             return output.put("expires", request.deadline().toString());
         });
     }
@@ -43,18 +42,10 @@ record RequestActions(Installations installations) implements ActionHandler {
                     "it is active, and the " + protector + " is protected. Set its status to offline first");
         });
         // The installer's own reboot would use a second request.
-        if (slot.get().filter(one -> one.phase() == Phase.INSTALLING).isPresent()) {
+        if (slot.get().filter(Installation::mayBeRunning).isPresent()) {
             throw machine.refusal(
                     "its installer may still be running. If that has failed, call cancel-installation first");
         }
-    }
-
-    private static String effect(Machine machine, InstallPlan plan) {
-        String disk = machine.node().text("install-disk");
-        String what = plan.image().isEmpty()
-                ? "erases " + (disk.isEmpty() ? "its only disk" : "its disk " + disk) + " and installs Ubuntu"
-                : "runs its installer, which may erase all its disks";
-        return "The next network boot of " + machine.name() + " " + what + ". No undo brings the data back.";
     }
 
     private static Duration minutes(ActionCall call, String leaf) {

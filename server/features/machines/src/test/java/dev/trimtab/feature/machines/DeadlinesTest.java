@@ -19,6 +19,7 @@ final class DeadlinesTest {
 
         assertThat(request.at(END.minusSeconds(1)).phase()).isEqualTo(Phase.REQUESTED);
         assertThat(request.at(END).at(START).phase()).isEqualTo(Phase.OVERDUE);
+        assertThat(request.at(END).mayBeRunning()).isFalse();
         assertThat(request.accepts("", START)).isFalse();
     }
 
@@ -27,6 +28,7 @@ final class DeadlinesTest {
         var late = Installation.installing(START, HOUR, "02:00:00:00:00:01", "token")
                 .at(END);
 
+        assertThat(late.mayBeRunning()).isTrue();
         assertThat(late.phase()).isEqualTo(Phase.OVERDUE);
         assertThat(late.accepts("token", END.plus(HOUR))).isTrue();
         assertThat(late.accepts("token", END.plus(Duration.ofDays(1)))).isFalse();
