@@ -50,7 +50,7 @@ record ActionStep(TargetId target, Path path, JsonNode input) {
 
     /** Refuses a confirmation that may have been given after the backup too. A restore also repeats triggers and schedules. */
     void requireNoReplay(RecordStore store, Instant began) throws ProblemException {
-        if (!input.has(ActionCall.CONFIRMATION)) {
+        if (input.propertyStream().noneMatch(leaf -> leaf.getKey().matches("(.*:)?" + ActionCall.CONFIRMATION))) {
             return;
         }
         if (LastRestore.isAfter(store, began)) {
