@@ -31,8 +31,7 @@ final class WaveOptions {
     }
 
     /** Null without waves. */
-    @Nullable
-    Integer size() {
+    @Nullable Integer size() {
         return size;
     }
 

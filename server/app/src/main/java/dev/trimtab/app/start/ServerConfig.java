@@ -619,8 +619,7 @@ public record ServerConfig(
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        @Nullable
-        String optional(String key) {
+        @Nullable String optional(String key) {
             known.add(key);
             return values.get(key);
         }

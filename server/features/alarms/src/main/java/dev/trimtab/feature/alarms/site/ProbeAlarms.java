@@ -80,8 +80,7 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
             Instant started,
             CompletableFuture<Answer> answer,
             @Nullable Answer before) {
-        @Nullable
-        Answer newest() {
+        @Nullable Answer newest() {
             return answer.isDone() ? answer.join() : before;
         }
     }

@@ -64,8 +64,7 @@ record DialValues(LoadedModel model, long transaction, Map<Dial, Map<Path, Objec
     }
 
     /** As a tree of state; null if there are none. */
-    @Nullable
-    DataTreeSnapshot tree() {
+    @Nullable DataTreeSnapshot tree() {
         if (values.isEmpty()) {
             return null;
         }
