@@ -10,8 +10,7 @@ final class Confirmation {
 
     private Confirmation() {}
 
-    /** @param generation changes with each restore */
-    static String of(Installations.Slot slot, long generation) {
+    static String of(Installations.Slot slot) {
         Machine machine = slot.machine();
         InstallPlan plan = slot.plan();
         String last =
@@ -19,7 +18,7 @@ final class Confirmation {
         String text = "The next network boot of %s (%s) %s. Status: %s. Installation: %s."
                 .formatted(
                         machine.name(), String.join(", ", plan.macs()), effect(machine, plan), machine.status(), last);
-        String facts = text + machine.macs() + plan.fingerprint() + generation;
+        String facts = text + machine.macs() + plan.fingerprint() + slot.nonce();
         String digest =
                 Hashing.sha256().hashString(facts, StandardCharsets.UTF_8).toString();
         return text + " [" + digest.substring(0, DIGEST_LENGTH) + "]";

@@ -1,6 +1,8 @@
 package dev.trimtab.feature.machines;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.trimtab.adapter.provisioning.configrepo.InstallPlan;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,6 +46,8 @@ final class Installations {
     private final Table<Installation> table;
     private final Map<Resource, Permit> permits = new HashMap<>();
     private final Plans plans = new Plans();
+    private final UUID leadership = UUID.randomUUID();
+    private final Multiset<Resource> requests = HashMultiset.create();
 
     /** Only of the targets that have records. */
     private final Map<TargetId, Shown> shown = new ConcurrentHashMap<>();
@@ -81,6 +86,11 @@ final class Installations {
             return plans.of(machine);
         }
 
+        /** Changes with each request, each leader and each start, and never comes back. */
+        String nonce() {
+            return leadership + " " + requests.count(id);
+        }
+
         Instant now() {
             return now;
         }
@@ -102,6 +112,7 @@ final class Installations {
         void put(Installation request, Permit permit) {
             put(request);
             permits.put(id, permit);
+            requests.add(id);
         }
 
         void remove() {
@@ -184,11 +195,6 @@ final class Installations {
     /** Whether {@link #all} has the installations of this target. */
     boolean knows(TargetId target) {
         return isStarted && !Shown.UNREAD.equals(shown.get(target));
-    }
-
-    /** Changes with each restore. */
-    long generation() {
-        return kernel.store().jumps().newest();
     }
 
     boolean hasNoTargets() {

@@ -19,7 +19,7 @@ record RequestActions(Installations installations) implements ActionHandler {
         return installations.with(call, slot -> {
             requireAllowed(slot);
             Machine machine = slot.machine();
-            String confirmation = Confirmation.of(slot, installations.generation());
+            String confirmation = Confirmation.of(slot);
             ObjectNode output = JsonNodeFactory.instance.objectNode();
             if (isDryRun(call)) {
                 return output.put(ActionCall.CONFIRMATION, confirmation);
