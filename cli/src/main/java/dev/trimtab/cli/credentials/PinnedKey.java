@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.trimtab.cli.common.DeviceAddress;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -45,7 +46,7 @@ record PinnedKey(String marker, String host, String type, String key) {
             return argument;
         }
         DeviceAddress device = DeviceAddress.parse(argument);
-        String host = (device.proxy() == null ? "" : "via-" + device.proxy() + "@") + device.host();
+        String host = (device.proxy() == null ? "" : ProxiedUri.prefix(device.proxy())) + device.host();
         int port = requireNonNullElse(device.port(), DeviceAddress.PORT);
         return port == 22 ? host : "[" + host + "]:" + port;
     }

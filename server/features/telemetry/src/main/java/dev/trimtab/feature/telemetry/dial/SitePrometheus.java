@@ -54,7 +54,7 @@ record SitePrometheus(TargetId target, String url, String proxy, List<String> no
         try {
             URI address = URI.create(url.replaceFirst("/+$", ""));
             return ProxiedUri.atSite(address).toString().matches("https?://[^@?#]{1,1024}")
-                            && proxy.matches("([a-z0-9][a-z0-9.-]{0,62})?")
+                            && (proxy.isEmpty() || ProxiedUri.isName(proxy))
                     ? Optional.of(ProxiedUri.of(address, proxy, noProxy))
                     : Optional.empty();
         } catch (IllegalArgumentException _) {
