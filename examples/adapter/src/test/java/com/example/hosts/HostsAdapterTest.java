@@ -31,21 +31,25 @@ class HostsAdapterTest {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/records/", this::serve);
         server.start();
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
         Adapter adapter = ServiceLoader.load(Adapter.class).findFirst().orElseThrow();
         try (Backend backend = adapter.start(new FakeContext(AdapterModel.load(new HostsModel().describe()), folder))) {
-            backend.apply(new TargetId("office"), hosts(server, "a", "b"));
+            backend.apply(new TargetId("office"), hosts(url, "a", "b"));
             assertEquals(Set.of("/records/a", "/records/b"), records.keySet());
 
-            backend.apply(new TargetId("office"), hosts(server, "b"));
+            backend.apply(new TargetId("office"), hosts(url, "b"));
             assertEquals(Set.of("/records/b"), records.keySet());
+
+            backend.apply(new TargetId("office"), hosts(url.replace("127.0.0.1", "localhost"), "b"));
+            assertEquals(Set.of("/records/b"), records.keySet(), "another name of the same server deletes nothing");
         } finally {
             server.stop(0);
         }
     }
 
-    private static Configuration hosts(HttpServer server, String... names) {
+    private static Configuration hosts(String url, String... names) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("hosts:name-server", "http://127.0.0.1:" + server.getAddress().getPort());
+        json.put("hosts:name-server", url);
         for (String name : names) {
             json.withArrayProperty("hosts:host").addObject().put("name", name).put("address", "10.0.0.1");
         }

@@ -162,6 +162,9 @@ public final class GitClient implements SystemClient {
     }
 
     @Override
+ public boolean handlesNewAddresses() { return true; }
+
+@Override
     public List<ObjectKind> kinds() {
         return List.of(FILE, PART);
     }

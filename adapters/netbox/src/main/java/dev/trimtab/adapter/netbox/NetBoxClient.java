@@ -52,6 +52,9 @@ final class NetBoxClient implements SystemClient {
     }
 
     @Override
+ public boolean handlesNewAddresses() { return true; }
+
+@Override
     public List<ObjectKind> kinds() {
         return Stream.of(Kind.values()).map(Kind::objectKind).toList();
     }

@@ -88,6 +88,9 @@ final class Open5gsClient implements SharedClient {
     }
 
     @Override
+ public boolean handlesNewAddresses() { return true; }
+
+@Override
     public List<ObjectKind> kinds() {
         return KINDS;
     }

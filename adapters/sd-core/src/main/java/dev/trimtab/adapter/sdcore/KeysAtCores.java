@@ -122,6 +122,14 @@ final class KeysAtCores {
         return held;
     }
 
+    /** Asks for each card, and notes nothing: it may be somebody else's core. */
+    Map<ObjectKey, JsonNode> probe(URI core, Collection<ObjectKey> cards) throws BackendException {
+        Map<ObjectKey, JsonNode> held = new ConcurrentHashMap<>();
+        SideBySide.run(cards.stream().map(ObjectKey::name).toList(), imsi -> api.read(core, imsi).ifPresent(present ->
+            held.put(new ObjectKey(Kinds.SIM_KEYS, core, imsi), JsonNodeFactory.instance.objectNode().put(SimKeys.MEMBER, present.fingerprint()))));
+        return held;
+    }
+
     /** After a start, a listed card is taken to have the keys that the adapter wrote, until it has its turn. */
     private List<String> uncertain(URI core, List<String> imsis, Set<String> verified) throws BackendException {
         Core known = at(core);

@@ -224,6 +224,11 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public Map<ObjectKey, JsonNode> probe(URI core, Collection<ObjectKey> wanted) throws BackendException {
+        return wanted.stream().allMatch(key -> key.kind().equals(Kinds.SIM_KEYS)) ? keys().known().probe(core, wanted) : read(core, wanted);
+    }
+
+    @Override
     public boolean hasSecrets(ObjectKind kind, String member) {
         return kind.equals(Kinds.SIM_KEYS);
     }

@@ -41,6 +41,7 @@ final class ManagedSystem implements AutoCloseable {
     private final Clock clock = Clock.systemUTC();
     private final SharedClient client;
     private final Ledgers ledgers;
+private final AllowedHosts hosts;
     private final SystemsHealth health;
     private final Endpoints endpoints;
     private final Fence fence;
@@ -68,8 +69,8 @@ final class ManagedSystem implements AutoCloseable {
             DriftPolicy drift,
             Runnable wake) {
         this.address = address;
-
-        this.settleTime = settings.settleTime();
+this.hosts = hosts;
+this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
         this.health = health;
@@ -126,8 +127,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** Hands a target's objects to this system's new route, if it is one. */
     void reroute(TargetId target, Reroute reroute) throws BackendException {
-        endpoints.require(target, List.of(reroute.to()));
-        if (!reroute.isSameSystem(client.forTarget(target), ledgers.of(target))) {
+        if (!reroute.isSameSystem(target, client.forTarget(target), ledgers.of(target), hosts)) {
             return;
         }
         lock.lock();

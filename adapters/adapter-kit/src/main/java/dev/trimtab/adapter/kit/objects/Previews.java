@@ -75,8 +75,7 @@ final class Previews {
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
         try {
-            hosts.require(target, reroute.to());
-            return reroute.isSameSystem(client, ledger)
+            return reroute.isSameSystem(target, client, ledger, hosts)
                     ? Optional.of(new Preview(reroute.to().toString(), text, false))
                     : Optional.empty();
         } catch (BackendException e) {

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.Objects;
+import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -39,7 +41,7 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
 
     /** Those that a translation asks for. */
     static List<Reroute> find(Map<URI, SystemContent> wanted, Ledger ledger, SharedClient client) {
-        if (!client.usesProxies()) {
+        if (client.handlesNewAddresses() || client.convergesInBackground()) {
             return List.of();
         }
         List<Reroute> reroutes = new ArrayList<>();
@@ -82,38 +84,55 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
 
     /**
      * Reads by the new route. It leads to the same system if no object is missing there, and under another name if one of them is also
-     * as it was sent. A bulk writer's objects are read only as a sample, and prove nothing.
+     * as it was sent. An object that the old route lacks too is drift, and does not count.
      *
      * @throws BackendRefusedException if only the proxy is new, and an object is missing
      */
-    boolean isSameSystem(SystemClient client, Ledger ledger) throws BackendException {
-
-        ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
-        List<ObjectKey> readable = keys.values().stream()
-                .filter(key -> key.endpoint().equals(to)
-                        && key.kind().isReadable()
-                        && !key.kind().equals(bulk))
-                .sorted()
-                .toList();
-        Map<ObjectKey, JsonNode> held = new HashMap<>();
-        for (List<ObjectKey> some : new Comparison(client).reads(readable)) {
-            held.putAll(client.read(to, some));
+    boolean isSameSystem(TargetId target, SystemClient client, Ledger ledger, AllowedHosts hosts) throws BackendException {
+        List<ObjectKey> sample = sample(client);
+        hosts.require(target, to);
+        Map<ObjectKey, JsonNode> held = read(client, to, sample.stream().map(keys::get).toList());
+        List<ObjectKey> missing = sample.stream().filter(key -> !held.containsKey(keys.get(key))).toList();
+        if (missing.isEmpty() || (!held.isEmpty() && oldRouteLacks(missing, target, client, hosts))) {
+            return keepsAddress()
+                    || sample.stream().anyMatch(key -> isHeld(client, ledger.settledBody(key).orElse(null), held.get(keys.get(key))));
         }
-        Optional<ObjectKey> missing =
-                readable.stream().filter(key -> !held.containsKey(key)).findFirst();
-        if (keepsAddress() && missing.isPresent()) {
+        if (keepsAddress()) {
             throw new BackendRefusedException(
-                    to + " may be another system than " + from + ": there is no " + client.nameInLog(missing.get())
+                    to + " may be another system than " + from + ": there is no " + client.nameInLog(Objects.requireNonNull(keys.get(missing.getFirst())))
                             + ". Check the proxy. To move to another system, remove the endpoint first");
         }
-        return keepsAddress()
-                || (missing.isEmpty()
-                        && keys.entrySet().stream()
-                                .anyMatch(key -> isHeld(
-                                        client,
-                                        ledger.settledBody(key.getKey()).orElse(null),
-                                        held.get(key.getValue()))));
+        return false;
     }
+
+    /** The objects to compare, by their present keys. A bulk writer's are used only if there are no others, and only one portion. */
+    private List<ObjectKey> sample(SystemClient client) {
+        List<ObjectKey> readable = keys.keySet().stream()
+                .filter(key -> key.endpoint().equals(from) && key.kind().isReadable())
+                .sorted()
+                .toList();
+        ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
+List<ObjectKey> single = readable.stream().filter(key -> !key.kind().equals(bulk)).toList();
+        return single.isEmpty() ? readable.stream().limit(BulkWriter.PORTION_MAX).toList() : single;
+    }
+
+    private boolean oldRouteLacks(List<ObjectKey> objects, TargetId target, SystemClient client, AllowedHosts hosts) {
+        try {
+            hosts.require(target, from);
+            return read(client, from, objects).isEmpty();
+        } catch (BackendException e) {
+            return false; // what cannot be read is not absent
+        }
+    }
+
+    private static Map<ObjectKey, JsonNode> read(SystemClient client, URI system, List<ObjectKey> objects) throws BackendException {
+        Map<ObjectKey, JsonNode> held = new HashMap<>();
+        for (List<ObjectKey> some : new Comparison(client).reads(objects)) {
+            held.putAll(client.probe(system, some)); }
+        return held;
+    }
+
+    
 
     boolean keepsAddress() {
         return ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));

@@ -34,6 +34,14 @@ public interface SharedClient extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Whether the client itself keeps a system's objects when its address changes. Otherwise the kit reads at the new address, and deletes
+     * at the old one only if that is another system. Always the same answer.
+     */
+    default boolean handlesNewAddresses() {
+        return false;
+    }
+
     /** A system has got another proxy or name, and its objects are about to get these new keys. A client copies what it keeps by their endpoints. */
     default void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {}
 

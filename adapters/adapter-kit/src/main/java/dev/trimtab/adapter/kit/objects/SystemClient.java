@@ -75,6 +75,14 @@ public interface SystemClient extends SharedClient {
      */
     Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException;
 
+    /**
+     * As {@link #read}, at a new address that may be another system. A client whose reads use or fill a cache overrides it. It gets at most
+     * one portion of a bulk writer's objects.
+     */
+    default Map<ObjectKey, JsonNode> probe(URI endpoint, Collection<ObjectKey> keys) throws BackendException {
+        return read(endpoint, keys);
+    }
+
     /** As {@link #read}, for objects that are not in the ledger yet. For a system whose name for an object is in its body, not its key. */
     default Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
         return read(endpoint, objects.stream().map(WantedObject::key).toList());
