@@ -77,6 +77,8 @@ nav:
           - how-to/offer-a-service.md
           - how-to/write-a-workflow.md
           - how-to/write-a-control-loop.md
+          - how-to/use-ansible.md
+          - how-to/connect-an-assistant.md
           - how-to/generate-a-client.md
       - Add models and adapters:
           - how-to/add-a-model.md

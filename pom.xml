@@ -928,6 +928,8 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>client/typed/src/**/*.java</include>
+                <include>examples/slice-rate/src/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir.version}</version>

@@ -46,6 +46,18 @@ stage_caches() (
     { cache_cli && cache_server; } >>"$log" 2>&1 </dev/null || fail "the packaged program does not run; see $log"
 )
 
+stage_clients() {
+    local client log
+    printf 'building the clients\n' >&2
+    for client in ansible python typed; do
+        log=$home/target/package-$client.log
+        "$distribution/clients.sh" "$staged/client" "$client" >"$log" 2>&1 </dev/null ||
+            printf 'trimtab: the %s client is left out; the reason is in %s\n' "$client" "$log" >&2
+    done
+    mkdir "$staged/examples/slice-rate"
+    cp -R "$home"/examples/slice-rate/{pom.xml,src} "$staged/examples/slice-rate"
+}
+
 # Makes the folder $staged, which is what gets installed. Its programs are kept as long as nothing has been built since.
 stage() {
     local mark=$home/target/distribution/staged
@@ -58,11 +70,12 @@ stage() {
         stage_caches "$staged"
         printf '%s\n' "$JAVA_HOME" >"$mark"
     fi
-    rm -rf "$staged"/{docs,yang,deploy,workflow,examples,app/manual}
+    rm -rf "$staged"/{docs,yang,deploy,workflow,examples,client,app/manual}
     mkdir "$staged"/{workflow,examples}
     cp -R "$home"/{README.md,CHANGELOG.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/workflow/library" "$staged/workflow"
     cp -R "$home/examples/services" "$staged/examples"
+    stage_clients
     "$home/distribution/manual/build.sh" "$staged/app/manual" ||
         printf 'trimtab: the portal will have no link to the manual; its pages are in docs/\n' >&2
     chmod -R u+w,go-w,a+rX "$staged"

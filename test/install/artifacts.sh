@@ -113,6 +113,7 @@ check_sbom() {
 
 (cd "$home/target" && sha256sum --quiet --check SHA256SUMS)
 expect "$(helm show chart "$(artifact .tgz)")" "appVersion: $version" 'trimtab.dev/models: aether 2.0.0'
+expect "$(tar -tzf "$(artifact .tar.gz)")" client/trimtab-{"control-$version.tar.gz","$version-py3-none-any.whl","aether-client-$version.jar"}
 check_image
 check_deb
 check_sbom

@@ -19,6 +19,7 @@ run_check() {
 
 define_check programs "installs other people's programs into .tools" '' install_programs
 define_check quick-starts "prepares the JVMs' caches" '' refresh_test_cache
+define_check typed-client 'builds the typed Java client' '' 'distribution/clients.sh "$home/target/client" typed'
 define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
@@ -41,6 +42,8 @@ define_check manual 'the links and the navigation of the manual' .tools/bin/mkdo
 define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf 'short_lived test/compatibility/check.sh'
 define_check example-services 'the tests of the example services' '' test_example_services
 define_check example-adapter 'the example adapter, built outside the checkout' '' test/examples/check.sh
+define_check clients 'Ansible, MCP and the typed client, installed and used with the demo' .tools/bin/mcp 'short_lived test/clients/check.sh'
+define_check ansible-sanity 'ansible-test on the collection' .tools/bin/ansible-test test/clients/sanity.sh
 define_check archive 'the archive and the installation' curl test/install/check.sh
 define_check archive-start 'the server starts from an archive without caches' curl check_archive_start
 define_check packages 'the image, the Debian package and the SBOM that "archive" has made' .tools/bin/umoci test/install/artifacts.sh
@@ -48,7 +51,7 @@ define_check clone 'the installation from a fresh clone' git 'test/install/check
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
 define_check conformance-table 'docs/reference/conformance.md is what the last whole run gave' python3 check_conformance_table
 
-programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo cloud-init prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod gnmic)
+programs=(chromium shellcheck ruff ansible-test flit mcp mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo cloud-init prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod gnmic)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
 # Runs $@ with the options of Java that make a short process cheaper.

@@ -3,7 +3,7 @@
 
 java_lint_checks=(lint-java lint-java-tests)
 lint_checks=(format lint-javascript lint-shell lint-portable lint-python lint-yang runner)
-product_checks=(releases cluster-demo manual references example-services)
+product_checks=(clients releases cluster-demo manual references example-services)
 
 # Generated inputs, the rules of the code's structure, earlier releases and the bench. Only --all and --rest run these modules.
 rest_modules=(test/{models,sequences,architecture,compatibility,bench})
@@ -39,7 +39,7 @@ run_usual() { run_modules "$usual_tests" demo portal; }
 
 prepare_integration() {
     build
-    enqueue_checks programs quick-starts
+    enqueue_checks programs quick-starts typed-client
     run_queue
 }
 
@@ -71,6 +71,7 @@ run_rest() {
     if has_turn 3 'the chart and the slowest clients'; then
         enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
         enqueue test_module chart test/fixtures "$other_tests" "$chart"
+        enqueue_checks ansible-sanity
     else
         enqueue test_with_option -Dtrimtab.tutorial=network-device 'one tutorial' test/conformance "$other_tests" TutorialsTest
     fi

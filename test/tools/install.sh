@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [ansible-test] [flit] [mcp]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -38,6 +38,9 @@ LABEL_PROXY=0.16.0
 RUFF=0.14.5        # with it, the type checker:
 MYPY=1.18.2
 FLIT=3.12.0        # builds the Python client
+ANSIBLE=2.19.15    # builds and checks the collection; needs Python 3.11
+MCP=2.4.1          # the SDK of the MCP server; with it, the client that tests it:
+MCP_CLIENT=1.32.2
 MKDOCS=1.6.1       # builds the manual; with it, what turns the pages into HTML:
 WITH_MKDOCS='Markdown==3.11.5 pymdown-extensions==14.0.1 Jinja2==3.1.6'
 OSMOCORE=1.7.0-3   # Debian 12's; its osmo-auc-gen judges Milenage
@@ -370,10 +373,23 @@ build_prom-label-proxy() {
 install_prom-label-proxy() { cached prom-label-proxy $LABEL_PROXY build_prom-label-proxy; }
 
 install_ruff() {
-    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" "flit_core==$FLIT" || return 1
+    pip_install ruff "ruff==$RUFF" "mypy==$MYPY" || return 1
     ln -sfn ../venv/bin/ruff "$tools/bin/ruff"
     ln -sfn ../venv/bin/mypy "$tools/bin/mypy"
     runs ruff "$tools/bin/ruff" --version
+}
+
+install_flit() { pip_install flit "flit_core==$FLIT"; }
+
+install_ansible-test() {
+    pip_install ansible-test "ansible-core==$ANSIBLE" && ln -sfn ../venv/bin/ansible-test "$tools/bin/ansible-test"
+}
+
+install_mcp() {
+    need mcp npm && pip_install mcp "mcp==$MCP" || return 1
+    logged npm install --prefix "$tools/mcp" --no-audit --no-fund --ignore-scripts "@modelcontextprotocol/sdk@$MCP_CLIENT" ||
+        { cannot mcp "npm did not install its client, see $log"; return 1; }
+    ln -sfn ../venv/bin/mcp "$tools/bin/mcp"
 }
 
 install_mkdocs() {
@@ -464,6 +480,9 @@ version_of() {
         shellcheck) echo $SHELLCHECK ;;
         prom-label-proxy) echo $LABEL_PROXY ;;
         ruff) echo $RUFF ;;
+        ansible-test) echo $ANSIBLE ;;
+        flit) echo $FLIT ;;
+        mcp) echo $MCP ;;
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
         mongod) echo $MONGODB ;;
@@ -474,7 +493,7 @@ version_of() {
     esac
 }
 
-program_of() { case $1 in pygnmi) echo python ;; kubernetes) echo kube-apiserver ;; config-repo) echo tofu ;; *) echo "$1" ;; esac; }
+program_of() { case $1 in pygnmi | flit) echo python ;; kubernetes) echo kube-apiserver ;; config-repo) echo tofu ;; *) echo "$1" ;; esac; }
 
 # The stamp is written last: a run that was killed half-way is simply done again.
 install() {
@@ -491,11 +510,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | ansible-test | flit | mcp) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

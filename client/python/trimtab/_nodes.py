@@ -19,7 +19,11 @@ T = TypeVar("T")
 
 
 class NoAnswerError(Exception):
-    """No node has answered in time. A change may have been made."""
+    """No node has answered in time. If the request `was_sent`, a change may have been made."""
+
+    def __init__(self, *args: object, was_sent: bool = True) -> None:
+        super().__init__(*args)
+        self.was_sent = was_sent
 
 
 class RefusedError(Exception):
@@ -33,7 +37,7 @@ class RefusedError(Exception):
 
 @dataclass(frozen=True)
 class Request:
-    """It must be safe to repeat: a read, or a change with an idempotency key."""
+    """An idempotent request is repeated after a failure. It is a read, or a change with an idempotency key."""
 
     method: str
     path: str
@@ -41,6 +45,7 @@ class Request:
     headers: dict[str, str] = field(default_factory=dict)
     body: Any = None
     timeout: float = 60
+    is_idempotent: bool = True
 
 
 class Nodes:
@@ -55,36 +60,53 @@ class Nodes:
         self._patience = patience
         self._current = 0
 
+    @property
+    def url(self) -> str:
+        """The node that answered last."""
+        return self._nodes[self._current].geturl().rstrip("/")
+
     def send(self, request: Request, read: Callable[[HTTPResponse], T]) -> T:
         """Returns what `read` makes of the answer, which it has to close."""
         deadline = time.monotonic() + self._patience
+        was_sent = False
         while True:
-            for _ in self._nodes:
+            failures: dict[str, Exception] = {}
+            for _node in self._nodes:
                 try:
-                    return read(self._open(request))
+                    connection = self._connect()
+                    was_sent = True
+                    return read(self._open(connection, request))
                 except RefusedError as refusal:
-                    if refusal.status not in UNDECIDED:
+                    if refusal.status not in UNDECIDED or not request.is_idempotent:
                         raise
-                    failure: Exception = refusal
+                    failures[self.url] = refusal
                 except (OSError, HTTPException) as error:
-                    failure = error
+                    failures[self.url] = error
+                if was_sent and not request.is_idempotent:
+                    deadline = 0
+                    break
                 self._current = (self._current + 1) % len(self._nodes)
             if time.monotonic() >= deadline:
-                raise NoAnswerError(f"no node answers: {failure}") from failure
+                causes = "; ".join(f"{url}: {_cause(failure)}" for url, failure in failures.items())
+                raise NoAnswerError(f"no node answers: {causes}", was_sent=was_sent) from failures.popitem()[1]
             time.sleep(RETRY_SECONDS)
 
-    def _open(self, request: Request) -> HTTPResponse:
+    def _connect(self) -> HTTPConnection:
         node = self._nodes[self._current]
         connection = (
             HTTPSConnection(node.netloc, timeout=CONNECT_SECONDS, context=self._tls)
             if node.scheme == "https"
             else HTTPConnection(node.netloc, timeout=CONNECT_SECONDS)
         )
+        connection.connect()
+        return connection
+
+    def _open(self, connection: HTTPConnection, request: Request) -> HTTPResponse:
+        node = self._nodes[self._current]
         url = node.path.rstrip("/") + request.path + "?" + urlencode(request.query, quote_via=quote)
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json", "Connection": "close"}
         body = None if request.body is None else json.dumps(request.body).encode()
         try:
-            connection.connect()
             connection.sock.settimeout(request.timeout)
             connection.request(request.method, url, body, headers | request.headers)
             response = connection.getresponse()
@@ -96,3 +118,13 @@ class Nodes:
         with response:
             is_problem = "json" in response.headers.get("Content-Type", "")
             raise RefusedError(response.status, json.load(response) if is_problem else {})
+
+
+def _cause(failure: Exception) -> str:
+    if isinstance(failure, ssl.SSLCertVerificationError):
+        return f"its certificate is not trusted ({failure.verify_message}), so check the URL and TRIMTAB_CA_FILE"
+    if isinstance(failure, ssl.SSLError):
+        return f"TLS fails ({failure.reason}), so check the URL's scheme and port, and any client certificate"
+    if isinstance(failure, HTTPException):
+        return "it gives no valid HTTP answer, so check the URL's scheme and port"
+    return str(getattr(failure, "strerror", None) or failure)

@@ -195,7 +195,7 @@ final class NodeSchemas {
         if (!node.description().isEmpty()) {
             schema.put("description", Constraints.flowing(node.description()));
         }
-        if (node.isSecret()) {
+        if (node.isSecret() || node.isSecretList()) {
             schema.put("x-yang-secret", true);
         }
         referredModel(node).ifPresent(name -> schema.put("x-refers-to-model", name));

@@ -162,9 +162,11 @@ public final class GitClient implements SystemClient {
     }
 
     @Override
- public boolean handlesNewAddresses() { return true; }
+    public boolean handlesNewAddresses() {
+        return true;
+    }
 
-@Override
+    @Override
     public List<ObjectKind> kinds() {
         return List.of(FILE, PART);
     }

@@ -52,9 +52,11 @@ final class NetBoxClient implements SystemClient {
     }
 
     @Override
- public boolean handlesNewAddresses() { return true; }
+    public boolean handlesNewAddresses() {
+        return true;
+    }
 
-@Override
+    @Override
     public List<ObjectKind> kinds() {
         return Stream.of(Kind.values()).map(Kind::objectKind).toList();
     }

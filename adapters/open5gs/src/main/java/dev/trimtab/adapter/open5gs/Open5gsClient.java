@@ -88,9 +88,11 @@ final class Open5gsClient implements SharedClient {
     }
 
     @Override
- public boolean handlesNewAddresses() { return true; }
+    public boolean handlesNewAddresses() {
+        return true;
+    }
 
-@Override
+    @Override
     public List<ObjectKind> kinds() {
         return KINDS;
     }

@@ -125,8 +125,12 @@ final class KeysAtCores {
     /** Asks for each card, and notes nothing: it may be somebody else's core. */
     Map<ObjectKey, JsonNode> probe(URI core, Collection<ObjectKey> cards) throws BackendException {
         Map<ObjectKey, JsonNode> held = new ConcurrentHashMap<>();
-        SideBySide.run(cards.stream().map(ObjectKey::name).toList(), imsi -> api.read(core, imsi).ifPresent(present ->
-            held.put(new ObjectKey(Kinds.SIM_KEYS, core, imsi), JsonNodeFactory.instance.objectNode().put(SimKeys.MEMBER, present.fingerprint()))));
+        SideBySide.run(
+                cards.stream().map(ObjectKey::name).toList(),
+                imsi -> api.read(core, imsi)
+                        .ifPresent(present -> held.put(
+                                new ObjectKey(Kinds.SIM_KEYS, core, imsi),
+                                JsonNodeFactory.instance.objectNode().put(SimKeys.MEMBER, present.fingerprint()))));
         return held;
     }
 

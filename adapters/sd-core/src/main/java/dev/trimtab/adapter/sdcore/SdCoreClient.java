@@ -225,7 +225,9 @@ final class SdCoreClient implements SystemClient {
 
     @Override
     public Map<ObjectKey, JsonNode> probe(URI core, Collection<ObjectKey> wanted) throws BackendException {
-        return wanted.stream().allMatch(key -> key.kind().equals(Kinds.SIM_KEYS)) ? keys().known().probe(core, wanted) : read(core, wanted);
+        return wanted.stream().allMatch(key -> key.kind().equals(Kinds.SIM_KEYS))
+                ? keys().known().probe(core, wanted)
+                : read(core, wanted);
     }
 
     @Override

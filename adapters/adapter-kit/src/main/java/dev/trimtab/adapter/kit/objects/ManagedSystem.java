@@ -41,7 +41,7 @@ final class ManagedSystem implements AutoCloseable {
     private final Clock clock = Clock.systemUTC();
     private final SharedClient client;
     private final Ledgers ledgers;
-private final AllowedHosts hosts;
+    private final AllowedHosts hosts;
     private final SystemsHealth health;
     private final Endpoints endpoints;
     private final Fence fence;
@@ -69,8 +69,8 @@ private final AllowedHosts hosts;
             DriftPolicy drift,
             Runnable wake) {
         this.address = address;
-this.hosts = hosts;
-this.settleTime = settings.settleTime();
+        this.hosts = hosts;
+        this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
         this.health = health;

@@ -1,17 +1,17 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.Objects;
-import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -88,19 +88,24 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
      *
      * @throws BackendRefusedException if only the proxy is new, and an object is missing
      */
-    boolean isSameSystem(TargetId target, SystemClient client, Ledger ledger, AllowedHosts hosts) throws BackendException {
+    boolean isSameSystem(TargetId target, SystemClient client, Ledger ledger, AllowedHosts hosts)
+            throws BackendException {
         List<ObjectKey> sample = sample(client);
         hosts.require(target, to);
-        Map<ObjectKey, JsonNode> held = read(client, to, sample.stream().map(keys::get).toList());
-        List<ObjectKey> missing = sample.stream().filter(key -> !held.containsKey(keys.get(key))).toList();
+        Map<ObjectKey, JsonNode> held =
+                read(client, to, sample.stream().map(keys::get).toList());
+        List<ObjectKey> missing =
+                sample.stream().filter(key -> !held.containsKey(keys.get(key))).toList();
         if (missing.isEmpty() || (!held.isEmpty() && oldRouteLacks(missing, target, client, hosts))) {
             return keepsAddress()
-                    || sample.stream().anyMatch(key -> isHeld(client, ledger.settledBody(key).orElse(null), held.get(keys.get(key))));
+                    || sample.stream()
+                            .anyMatch(key ->
+                                    isHeld(client, ledger.settledBody(key).orElse(null), held.get(keys.get(key))));
         }
         if (keepsAddress()) {
-            throw new BackendRefusedException(
-                    to + " may be another system than " + from + ": there is no " + client.nameInLog(Objects.requireNonNull(keys.get(missing.getFirst())))
-                            + ". Check the proxy. To move to another system, remove the endpoint first");
+            throw new BackendRefusedException(to + " may be another system than " + from + ": there is no "
+                    + client.nameInLog(Objects.requireNonNull(keys.get(missing.getFirst())))
+                    + ". Check the proxy. To move to another system, remove the endpoint first");
         }
         return false;
     }
@@ -112,8 +117,11 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
                 .sorted()
                 .toList();
         ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
-List<ObjectKey> single = readable.stream().filter(key -> !key.kind().equals(bulk)).toList();
-        return single.isEmpty() ? readable.stream().limit(BulkWriter.PORTION_MAX).toList() : single;
+        List<ObjectKey> single =
+                readable.stream().filter(key -> !key.kind().equals(bulk)).toList();
+        return single.isEmpty()
+                ? readable.stream().limit(BulkWriter.PORTION_MAX).toList()
+                : single;
     }
 
     private boolean oldRouteLacks(List<ObjectKey> objects, TargetId target, SystemClient client, AllowedHosts hosts) {
@@ -125,14 +133,14 @@ List<ObjectKey> single = readable.stream().filter(key -> !key.kind().equals(bulk
         }
     }
 
-    private static Map<ObjectKey, JsonNode> read(SystemClient client, URI system, List<ObjectKey> objects) throws BackendException {
+    private static Map<ObjectKey, JsonNode> read(SystemClient client, URI system, List<ObjectKey> objects)
+            throws BackendException {
         Map<ObjectKey, JsonNode> held = new HashMap<>();
         for (List<ObjectKey> some : new Comparison(client).reads(objects)) {
-            held.putAll(client.probe(system, some)); }
+            held.putAll(client.probe(system, some));
+        }
         return held;
     }
-
-    
 
     boolean keepsAddress() {
         return ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));

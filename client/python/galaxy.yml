@@ -1,0 +1,9 @@
+namespace: trimtab
+name: control
+version: 0.6.0
+description: Changes, reads and lists the targets of a Trimtab server
+authors: [Trimtab contributors]
+license: [Apache-2.0]
+readme: README.md
+tags: [networking, yang]
+build_ignore: [pyproject.toml, tests/*.py, trimtab/mcp, trimtab/__init__.py, trimtab/_client.py, trimtab/_values.py, trimtab/py.typed]

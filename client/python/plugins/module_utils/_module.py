@@ -1,0 +1,70 @@
+"""What the modules share: the connection, the form of failures, and keeping secrets out of logs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule, env_fallback
+
+from ._api import VARIABLES, Answer, Api, UsageError
+from ._nodes import NoAnswerError, RefusedError
+from ._secrets import Secrets
+
+CONNECTION = {
+    name: {
+        "type": "path" if name.endswith("_file") else "str",
+        "no_log": name == "token",
+        "fallback": (env_fallback, [variable]),
+    }
+    for name, variable in VARIABLES.items()
+}
+
+
+class TaskError(Exception):
+    """The task has failed, for the reason in the message."""
+
+
+class Module(AnsibleModule):  # type: ignore[misc]
+    """Any value may be a secret, so the arguments go neither to the system log nor into the result.
+
+    A task fills `result` as it goes. A failure then still says what has been changed.
+    """
+
+    def __init__(self, options: dict[str, Any], **rules: Any) -> None:
+        self.result: dict[str, Any] = {"changed": False, "invocation": {"module_args": {}}}
+        super().__init__(argument_spec=CONNECTION | options, **rules)
+
+    def log(self, msg: str, log_args: Any = None) -> None:
+        """Ansible calls this with the arguments."""
+
+    def fail_json(self, msg: str, **kwargs: Any) -> None:
+        super().fail_json(msg=msg, **(self.result | kwargs))
+
+    def run(self, task: Callable[[Module], None]) -> None:
+        try:
+            if self.params.get("reveal") and not self.no_log:
+                raise UsageError("reveal needs no_log: true on the task")
+            self.api = Api(**{name: self.params[name] for name in VARIABLES})
+            self.secrets = Secrets(self.api, [self.params] if "path" in self.params else [])
+            try:
+                task(self)
+            except RefusedError as refusal:
+                self._fail_for(self.secrets.mask(refusal.problem))
+        except (TaskError, UsageError, NoAnswerError, RefusedError) as error:
+            self.fail_json(str(error))
+        self.exit_json(**self.result)
+
+    def _fail_for(self, problem: dict[str, Any]) -> None:
+        details = {name: problem[name] for name in ("violations", "targets") if name in problem}
+        self.fail_json(problem.get("detail", problem["type"]), **details, **self.api.review(problem))
+
+    def write(self, send: Callable[[], Answer]) -> Answer:
+        """Sends what may change something. If the answer is lost, the task counts as changed."""
+        try:
+            return send()
+        except NoAnswerError as error:
+            if not error.was_sent:
+                raise
+            self.result["changed"] = True
+            raise TaskError(f"the outcome is not known, because {error}") from error

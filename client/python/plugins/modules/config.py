@@ -1,0 +1,138 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: Apache-2.0
+from __future__ import annotations
+
+DOCUMENTATION = """
+module: config
+short_description: Change targets in one transaction
+description:
+  - Commits operations as one transaction, and waits for the backends. The server decides whether anything changes.
+  - Supports check mode and diff mode. Secrets are masked in the diff, and the arguments are not logged.
+author: Trimtab contributors (!UNKNOWN)
+extends_documentation_fragment: [trimtab.control.connection]
+options:
+  target:
+    description: The target of the operations that name none.
+    type: str
+  selector:
+    description: A label selector in place of O(target). The operations apply to each target that it matches.
+    type: str
+  operations:
+    description: They run in order.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      operation:
+        description:
+          - V(update) merges the value. V(replace) also deletes what the value leaves out.
+          - V(create) fails if the node exists. V(allocate) gives a leaf the next free value of its pool.
+        type: str
+        choices: [update, replace, delete, create, allocate]
+        default: update
+      path:
+        description: The node, such as C(/site[site-id=berlin]). The key C(*) matches each entry.
+        type: str
+        required: true
+      value:
+        description: The node's value. Quote a string that looks like a number.
+        type: raw
+      target:
+        description: Another target than that of the task.
+        type: str
+      selector:
+        description: Other targets than those of the task.
+        type: str
+  comment:
+    description: The reason, for the history.
+    type: str
+  wait:
+    description: How many seconds the backends have to apply the change, at most 300. With 0, the task does not wait.
+    type: int
+    default: 60
+  undo_if_refused:
+    description: Undoes the transaction if a backend refuses it during the wait.
+    type: bool
+    default: false
+  allow_effects:
+    description:
+      - The kinds of destructive effects that the change may have. Any other kind fails the task before it commits.
+      - The kinds are V(uninstall), V(delete), V(replace), V(interrupt) and V(unknown).
+    type: list
+    elements: str
+    default: []
+  propose:
+    description: Commits nothing, and files a proposal for a person to review. The task does not fail for that.
+    type: bool
+    default: false
+"""
+
+EXAMPLES = """
+- name: Set the MTU of all ports of the leaf switches
+  trimtab.control.config:
+    selector: role=leaf
+    operations:
+      - path: /interfaces/interface[name=*]/config/mtu
+        value: 9000
+"""
+
+RETURN = """
+transaction:
+  description: Its number, for C(trimtab undo).
+  returned: when a change is committed
+  type: int
+targets:
+  description: Each changed target. After a commit that stays, it has its revision and the status of its backends.
+  returned: when the operations are valid
+  type: list
+effects:
+  description: What the change does that an undo cannot repair.
+  returned: when the operations are valid
+  type: list
+violations:
+  description: Each rule that the change would break, with its path.
+  returned: when the operations are invalid
+  type: list
+request:
+  description: The id of the change request.
+  returned: when it waits for approval
+  type: str
+review:
+  description: The request's page in the portal.
+  returned: when it waits for approval
+  type: str
+"""
+
+from ..module_utils._change import change
+from ..module_utils._module import Module
+
+
+def main() -> None:
+    where = {"target": {"type": "str"}, "selector": {"type": "str"}}
+    either = [list(where)]
+    operation = {
+        "operation": {"choices": ["update", "replace", "delete", "create", "allocate"], "default": "update"},
+        "path": {"required": True},
+        "value": {"type": "raw"},
+        **where,
+    }
+    options = {
+        "operations": {
+            "type": "list",
+            "elements": "dict",
+            "required": True,
+            "options": operation,
+            "mutually_exclusive": either,
+        },
+        "comment": {"type": "str"},
+        "wait": {"type": "int", "default": 60},
+        "undo_if_refused": {"type": "bool", "default": False},
+        "allow_effects": {"type": "list", "elements": "str", "default": []},
+        "propose": {"type": "bool", "default": False},
+        **where,
+    }
+    Module(options, mutually_exclusive=either, supports_check_mode=True).run(change)
+
+
+if __name__ == "__main__":
+    main()

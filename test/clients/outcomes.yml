@@ -1,0 +1,98 @@
+- hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: A wait that ends fails, also the second time
+      trimtab.control.config:
+        wait: 1
+        operations:
+          - target: system
+            path: /system/targets/target[name=dead]
+            value: {model: switch, version: 1.0.0, connection: {address: 127.0.0.1, port: "{{ closed }}", tls: false}}
+          - {target: dead, path: /system/hostname, value: dead}
+      loop: [true, false]
+      register: it
+      failed_when: it is not failed or it.changed != item or 'not applied within 1 s' not in it.msg
+
+    - name: Check mode foresees a refusal
+      trimtab.control.config: &refused
+        target: acme
+        undo_if_refused: true
+        wait: 300
+        operations: [{path: "/site[site-id=berlin]/device-group[device-group-id=cameras]/mbr/uplink", value: 1500000001}]
+      check_mode: true
+      register: it
+      failed_when: it is not failed or 'would not be applied' not in it.msg
+    - name: A refused change fails
+      trimtab.control.config: *refused
+      register: it
+      failed_when: it is not failed or 'has undone it' not in it.msg or it is not changed
+
+    - name: A service's instance changes other targets too
+      trimtab.control.config:
+        target: acme-camera-network
+        wait: 300
+        operations: [{path: "/camera-network[name=yard]", value: {site: berlin, upf: upf-yard, camera: [gate]}}]
+        allow_effects: [interrupt]
+    - name: A destructive effect must be allowed
+      trimtab.control.config:
+        target: acme-camera-network
+        wait: 0
+        operations: [{operation: delete, path: "/camera-network[name=yard]"}]
+        allow_effects: "{{ item }}"
+      loop: [[], [uninstall, interrupt, unknown]]
+      register: it
+      failed_when: it.effects == [] or it.failed != (item == []) or it.changed == it.failed
+
+    - name: A proposal commits nothing
+      trimtab.control.config:
+        target: acme
+        propose: true
+        operations: [{path: "/template[template-id=proposed]", value: {default-behavior: DENY-ALL}}]
+      register: it
+      failed_when: it is failed or it.request not in it.review
+    - trimtab.control.info: {target: acme, path: "/template[template-id=proposed]"}
+      register: it
+      failed_when: it.found
+
+    - name: What is misspelt is not absent
+      trimtab.control.info: {target: "{{ item[0] }}", path: "{{ item[1] }}"}
+      loop: [[acne, /site], [acme, /sight]]
+      register: it
+      failed_when: it is not failed
+
+    - name: An action returns its output
+      trimtab.control.call: {target: acme, path: "/site[site-id=berlin]/erase-sim-keys"}
+      register: it
+      failed_when: it.output.erased is not false
+
+    - ansible.builtin.shell: |
+        set -e
+        trimtab users add second --groups administrator -o json | python -c 'import json, sys; print(json.load(sys.stdin)["password"])' |
+          TRIMTAB_SESSION=$TRIMTAB_SESSION.second trimtab login --server $TRIMTAB_SERVER --user second
+        trimtab set -t system '/system/approvals/rule[name=templates]' '{"target": ["acme"], "path": ["/template"], "approver-group": ["administrator"]}'
+    - name: A change that waits for approval says so
+      trimtab.control.config: &guarded
+        target: acme
+        wait: 300
+        operations: [{path: "/template[template-id=guarded]", value: {default-behavior: DENY-ALL}}]
+      register: it
+      failed_when: it is not failed or it is changed or it.request not in it.review
+    - ansible.builtin.shell: |
+        trimtab requests approve {{ it.request }} && TRIMTAB_SESSION=$TRIMTAB_SESSION.second trimtab requests approve {{ it.request }}
+    - name: The next run commits it
+      trimtab.control.config: *guarded
+      register: it
+      failed_when: it is failed or it is not changed
+
+    - ansible.builtin.add_host: {name: "{{ item }}", groups: writers, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+      loop: [a, b, c, d, e]
+
+- hosts: writers
+  connection: local
+  gather_facts: false
+  tasks:
+    - name: Parallel changes of one target all succeed
+      trimtab.control.config:
+        target: acme
+        wait: 0
+        operations: [{path: "/traffic-class[traffic-class-id={{ inventory_hostname }}]/qci", value: 9}]
