@@ -42,7 +42,7 @@ EXAMPLES = """
 
 RETURN = """
 found:
-  description: False if the node does not exist, or the token may not read it. An unknown target fails the task.
+  description: False if the node does not exist, or the token may not read it. A misspelt target or node fails.
   returned: success
   type: bool
 value:
@@ -62,7 +62,7 @@ def read(module: Module) -> None:
             "targets", target, "data", path=path, content=module.params["content"], filter=module.params["filter"]
         )
     except RefusedError as refusal:
-        if refusal.status != 404:
+        if refusal.status != 404 or "path" in refusal.problem:  # the model lacks that path
             raise
         module.api.get("targets", target)  # fails for an unknown target
         module.result["found"] = False
