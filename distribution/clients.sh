@@ -5,8 +5,8 @@
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 venv=${TRIMTAB_TOOLS:-$home/.tools}/venv
-folder=$1
-mkdir -p "$folder"
+mkdir -p "$1"
+folder=$(cd "$1" && pwd)
 
 case $2 in
     ansible)

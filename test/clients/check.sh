@@ -23,7 +23,7 @@ cp -RP "$home/client/python" repository/client
 git -C repository add .
 git -C repository -c user.name=test -c user.email=test@example.org commit -qm clients
 ANSIBLE_HOME=$work/from-git ansible-galaxy collection install "git+file://$work/repository#/client/python"
-pip install --quiet --no-index --no-build-isolation --target from-git "git+file://$work/repository#subdirectory=client/python"
+pip install --quiet --no-index --no-build-isolation --no-deps --target from-git "trimtab[mcp] @ git+file://localhost$work/repository#subdirectory=client/python"
 diff -r {ansible,from-git}/collections/ansible_collections/trimtab/control/plugins
 diff -r -x __pycache__ {python,from-git}/trimtab
 

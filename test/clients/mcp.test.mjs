@@ -113,13 +113,21 @@ test("with an administrator's token", async t => {
 
   await t.test('a long answer says that it is cut, and its list has pages', async () => {
     const target = 'large';
-    await addTarget(target, { user: Array.from({ length: 500 }, (_, n) => ({ name: `u${n}`, note: 'x'.repeat(200) })) });
+    const transaction = await addTarget(target, {
+      user: Array.from({ length: 500 }, (_, n) => ({ name: `u${n}`, note: 'x'.repeat(200) })),
+    });
     const cut = await ask('get', { target, path: '/user', limit: 200 });
     assert.ok(cut.cut && !cut.next && JSON.stringify(cut).length <= 20_000);
     assert.equal(cut.value.at(-1), `(cut) ${201 - cut.value.length} more`);
+    assert.ok((await ask('get', { target, depth: 1 })).cut);
+    assert.equal((await ask('history', { transaction, target, path: '/user[name=u499]' })).targets[0].edits.length, 1);
     const first = await ask('get', { target, path: '/user' });
     const second = await ask('get', { target, path: '/user', cursor: first.next });
     assert.equal(new Set([...first.value, ...second.value].map(user => user.name)).size, 40);
+  });
+
+  await t.test('a quoted key is refused', async () => {
+    assert.match((await refused('preview', { operations: [update('plain', "/user[name='a']/level", 1)] })).detail, /without quotes/);
   });
 
   await t.test('a refusal has all violations', async () => {

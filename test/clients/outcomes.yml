@@ -27,6 +27,23 @@
       register: it
       failed_when: it is not failed or 'has undone it' not in it.msg or it is not changed
 
+    - name: Only the first run of a refused change has changed something
+      trimtab.control.config: {<<: *refused, undo_if_refused: false}
+      loop: [true, false]
+      register: it
+      failed_when: it is not failed or it.changed != item
+    - ansible.builtin.command: trimtab undo {{ it.results[0].transaction }}
+
+    - name: An empty variable does not widen a change
+      trimtab.control.config: {selector: role=leaf, operations: ["{{ item[0] }}"]}
+      loop:
+        - [{operation: delete, path: ""}, variable empty]
+        - [{operation: delete, path: /interfaces/}, variable empty]
+        - [{operation: delete, path: /}, whole configuration]
+        - [{operation: delete, path: /system, target: null}, target is null]
+      register: it
+      failed_when: it is changed or item[1] not in it.msg
+
     - name: A service's instance changes other targets too
       trimtab.control.config:
         target: acme-camera-network
@@ -60,6 +77,11 @@
       register: it
       failed_when: it is not failed
 
+    - trimtab.control.config:
+        target: acme
+        wait: 0
+        operations: [{path: "/site[site-id=berlin]/sim-card[sim-id=sim-208930100000101]/status", value: retired}]
+        allow_effects: [delete]
     - name: An action returns its output
       trimtab.control.call: {target: acme, path: "/site[site-id=berlin]/erase-sim-keys"}
       register: it

@@ -22,6 +22,15 @@
         operations: [{path: "/user[name=a]/password", vaule: "{{ new }}"}]
       register: it
       failed_when: "'vaule' not in it.msg"
+    - trimtab.control.config: {operations: ["{{ malformed[item] }}"]}
+      vars:
+        malformed:
+          text: {path: "/user[name=a]", value: "password={{ new }}"}
+          nested: [{path: "/user[name=a]/password", value: "{{ new }}"}]
+          no-space: {path: "/user[name=a]", value: "{{ {'password:' ~ new: none} }}"}
+      loop: [text, nested, no-space]
+      register: it
+      failed_when: it is not failed or 'module_stderr' in it
     - trimtab.control.info:
       register: it
       failed_when: it.value.user[0].password != '(secret)'

@@ -16,7 +16,7 @@ stub() {
 }
 
 for program in portal/test/unit.sh test/{lint/{run,java,portable},tools/{install.sh,conformance,yang-lint},install/{artifacts,without-loops}.sh} \
-    test/{runner,install,examples,compatibility}/check.sh distribution/manual/build.sh; do
+    test/{runner,install,examples,compatibility,clients}/check.sh test/clients/sanity.sh distribution/{clients,manual/build}.sh; do
     stub "$program"
 done
 # shellcheck disable=SC2016 # the stubs expand them

@@ -52,7 +52,7 @@ run_part() {
         faults) enqueue test_module faults test/conformance "$any_tests" "${fault_tests[@]}" ;;
         cluster-*) enqueue test_with_option "-Dtrimtab.faults.seed=${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;
         portal) enqueue_checks browser-pages browser-journeys portal "${java_lint_checks[@]}" "${lint_checks[@]}" ;;
-        install) enqueue check_packages; enqueue_checks demo "${product_checks[@]}" ;;
+        install) enqueue check_packages; enqueue_checks demo ansible-sanity "${product_checks[@]}" ;;
         clone) enqueue_checks clone ;;
         removal) enqueue_checks without-loops ;;
     esac

@@ -57,10 +57,13 @@ class Api:
 
     def get(self, *steps: str | int, **query: Any) -> Answer:
         """Reads below /api/v1. Query parameters that are None are left out."""
+        _refuse_quoted_keys(query.get("path", ""))
         return self._send(Request("GET", _path(*steps), _query(query), timeout=TIMEOUT_SECONDS))
 
     def transact(self, body: dict[str, Any], wait: int = 0, **query: Any) -> Answer:
         """Sends one transaction. It asks for approval if a rule demands that."""
+        for operation in body["operations"]:
+            _refuse_quoted_keys(operation["path"])
         prefer = f"request-approval, wait={wait}" if wait else "request-approval"
         headers = {} if query.get("dry_run") else {"Idempotency-Key": str(uuid.uuid4()), "Prefer": prefer}
         return self._send(Request("POST", _path("transactions"), _query(query), headers, body, TIMEOUT_SECONDS + wait))
@@ -103,7 +106,15 @@ def _read(response: HTTPResponse) -> Answer:
         return Answer(response.status, response.headers, json.loads(body))
 
 
+def _refuse_quoted_keys(path: str) -> None:
+    """XPath quotes a key. Here the quotes would be part of it, and so name another entry."""
+    if re.search(r"""\[[\w:.-]+=(['"])[^\]]*\1\]""", path):
+        raise UsageError("write the keys of a path without quotes, as in /site[site-id=berlin]")
+
+
 def _path(*steps: str | int) -> str:
+    if "" in steps:
+        raise UsageError("the target is empty")
     return "/api/v1/" + "/".join(quote(str(step), safe="") for step in steps)
 
 

@@ -49,15 +49,23 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc]
 
     def parse(self, inventory: Any, loader: Any, path: str, cache: bool = True) -> None:
         super().parse(inventory, loader, path, cache)
-        if unknown := self._read_config_data(path).keys() - {"plugin", "selector", *VARIABLES}:
+        options = self._read_config_data(path)
+        if empty := [name for name, value in options.items() if not value]:
+            raise AnsibleParserError(f"{empty[0]} is empty; give it a value, or omit it")
+        if unknown := options.keys() - {"plugin", "selector", *VARIABLES}:
             raise AnsibleParserError(f"unknown options: {', '.join(sorted(unknown))}")
         try:
-            targets = [target for target in self._targets() if target["name"] != "system"]
+            hosts = {target["name"]: _facts(target) for target in self._targets() if target["name"] != "system"}
+            groups = _groups(hosts)
         except (UsageError, NoAnswerError, RefusedError) as error:
             raise AnsibleParserError(str(error)) from None
-        inventory.add_group("trimtab")
-        for target in targets:
-            self._add(target)
+        for group, members in groups.items():
+            inventory.add_group(group)
+            for host in members:
+                inventory.add_host(host, group)
+        for host, facts in hosts.items():
+            for name, value in facts.items():
+                inventory.set_variable(host, f"trimtab_{name}", wrap_var(value))
 
     def _targets(self) -> Iterator[dict[str, Any]]:
         api = Api(**{name: self.get_option(name) or os.environ.get(variable) for name, variable in VARIABLES.items()})
@@ -70,16 +78,23 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc]
                 raise UsageError(f"the server is still loading the model of {page['loading'][0]}, so try again")
             yield from page["targets"]
 
-    def _add(self, target: dict[str, Any]) -> None:
-        host = self.inventory.add_host(target["name"], "trimtab")
-        labels = {label["name"]: label.get("value", "") for label in target.get("label", [])}
-        facts = {
-            "model": target["model"],
-            "version": target["version"],
-            "labels": labels,
-            "sync": target.get("state", {}).get("sync"),
-        }
-        for name, value in facts.items():
-            self.inventory.set_variable(host, f"trimtab_{name}", wrap_var(value))
-        for name, value in [*labels.items(), ("trimtab_model", target["model"])]:
-            self.inventory.add_host(host, self.inventory.add_group(re.sub(r"\W|^(?=\d)", "_", f"{name}_{value}")))
+
+def _facts(target: dict[str, Any]) -> dict[str, Any]:
+    return {
+        "model": target["model"],
+        "version": target["version"],
+        "labels": {label["name"]: label.get("value", "") for label in target.get("label", [])},
+        "sync": target.get("state", {}).get("sync"),
+    }
+
+
+def _groups(hosts: dict[str, dict[str, Any]]) -> dict[str, list[str]]:
+    groups = {"trimtab": list(hosts)}
+    origins: dict[str, str] = {}
+    for host, facts in hosts.items():
+        for label in map("=".join, [*facts["labels"].items(), ("trimtab/model", facts["model"])]):
+            group = re.sub(r"\W|^(?=\d)", "_", label)
+            if origins.setdefault(group, label) != label:
+                raise UsageError(f"{origins[group]} and {label} give the same group; rename one, or set a selector")
+            groups.setdefault(group, []).append(host)
+    return groups

@@ -7,13 +7,12 @@ import random
 import time
 from typing import Any
 
-from ._module import Module, TaskError
+from ._module import Module, TaskError, summary
 from ._nodes import RefusedError
 from ._secrets import Secrets
 
 WAIT_SECONDS_MAX = 300
 ATTEMPTS_MAX = 20
-NAMED_MAX = 10
 FAILED = ("refused", "pending", "unreachable", "differs")
 Json = dict[str, Any]
 
@@ -29,7 +28,7 @@ def change(module: Module) -> None:
             if module.check_mode:
                 _predict(module, preview)
             else:
-                _commit(module, body | _preconditions(preview))
+                _commit(module, body, preview)
             return
         except RefusedError as refusal:
             if module.params["propose"] and (review := module.api.review(refusal.problem)):
@@ -46,13 +45,20 @@ def _body(params: Json) -> Json:
         raise TaskError(f"wait must be 0 to {WAIT_SECONDS_MAX} seconds")
     if params["undo_if_refused"] and (params["propose"] or not params["wait"]):
         raise TaskError("undo_if_refused needs a wait, and cannot be used with propose")
-    operations: list[Json] = []
-    for operation in params["operations"]:
-        where = _given(operation, "target", "selector") or _given(params, "target", "selector")
-        if not any(name.strip() for name in where.values()):
-            raise TaskError(f"operation {len(operations) + 1} has neither a target nor a selector")
-        operations.append(where | _given(operation, "operation", "path", "value"))
+    operations = [_operation(number, one, params) for number, one in enumerate(params["operations"], 1)]
     return {"operations": operations} | _given(params, "comment")
+
+
+def _operation(number: int, operation: Json, params: Json) -> Json:
+    """Refuses what an empty variable would widen."""
+    where, path = _given(operation, "target", "selector") or _given(params, "target", "selector"), operation["path"]
+    if not any(name.strip() for name in where.values()):
+        raise TaskError(f"operation {number} has neither a target nor a selector")
+    if path != "/" and (not path.startswith("/") or path.rstrip().endswith("/")):
+        raise TaskError(f"the path of operation {number} must begin with / and not end with it; is a variable empty?")
+    if path == "/" and operation["operation"] == "delete":
+        raise TaskError(f"operation {number} would delete the whole configuration; to do that, replace / with {{}}")
+    return where | _given(operation, "operation", "path", "value")
 
 
 def _preview(module: Module, body: Json) -> Json:
@@ -63,7 +69,7 @@ def _preview(module: Module, body: Json) -> Json:
     for warning in preview.get("warnings", []):
         module.warn(warning)
     if remarks := [one for one in preview.get("not-in-effect", []) if one["status"] != "not-needed"]:
-        module.warn("not in effect: " + _some([f"{one['target']} {one['path']}: {one['reason']}" for one in remarks]))
+        module.warn("not in effect: " + summary([f"{one['target']} {one['path']}: {one['reason']}" for one in remarks]))
     if module._diff:
         module.result["diff"] = [
             _diff(one["target"], edit) for one in preview["targets"] for edit in one.get("edits", [])
@@ -85,7 +91,7 @@ def _diff(target: str, edit: Json) -> Json:
 def _check_effects(module: Module, answer: Json, outcome: str) -> None:
     effects = module.result["effects"] = answer.get("effects", [])
     if others := [effect for effect in effects if effect["kind"] not in module.params["allow_effects"]]:
-        texts = _some([f"{effect['target']}: {effect['text']} ({effect['kind']})" for effect in others])
+        texts = summary([f"{one['target']} {one['system']}: {one['text']} ({one['kind']})" for one in others])
         raise TaskError(f"{outcome} destructive effects that allow_effects does not list: {texts}")
 
 
@@ -96,7 +102,7 @@ def _predict(module: Module, preview: Json) -> None:
     reasons = [one["detail"] for one in objections if one["outcome"] == "deny" or not module.params["propose"]]
     reasons += [f"{one['target']}: {one['text']}" for one in preview.get("previews", []) if one["outcome"] == "refused"]
     if reasons:
-        raise TaskError(f"the change would not be applied: {_some(reasons)}")
+        raise TaskError(f"the change would not be applied: {summary(reasons)}")
 
 
 def _preconditions(preview: Json) -> Json:
@@ -104,17 +110,21 @@ def _preconditions(preview: Json) -> Json:
     return {"revisions": revisions} | _given(preview, "matched")
 
 
-def _commit(module: Module, body: Json) -> None:
+def _commit(module: Module, body: Json, preview: Json) -> None:
     wait = 0 if module.params["propose"] else module.params["wait"]
     flags = {name: True for name in ("propose", "undo_if_refused") if module.params[name]}
     try:
-        answer = module.write(lambda: module.api.transact(body, wait, **flags)).body
+        answer = module.write(lambda: module.api.transact(body | _preconditions(preview), wait, **flags)).body
     except RefusedError as refusal:
-        if refusal.problem["type"].endswith("/refused"):
-            module.result |= _given(refusal.problem, "transaction")
-            module.result["changed"] = "transaction" in refusal.problem
+        is_refused = refusal.problem["type"].endswith("/refused")
+        if is_refused and preview["changed"]:
+            module.result |= {"changed": True} | _given(refusal.problem, "transaction")
+        elif is_refused:
+            module.warn("an earlier transaction was refused, which this task does not undo; use trimtab undo")
         raise
     module.result |= _given(answer, "changed", "transaction")
+    if not answer["changed"]:
+        module.result.pop("diff", None)  # a dry run shows a secret that the token may not read as changed
     answer = module.secrets.mask(answer)
     module.result["targets"] = answer["targets"]
     for warning in answer.get("warnings", []):
@@ -128,12 +138,8 @@ def _commit(module: Module, body: Json) -> None:
         elif target.get("status", "applied") != "applied":
             module.warn(outcome)
     if failures:
-        raise TaskError(f"the configuration is stored, but was not applied within {wait} s: {_some(failures)}")
+        raise TaskError(f"the configuration is stored, but was not applied within {wait} s: {summary(failures)}")
 
 
 def _given(members: Json, *names: str) -> Json:
     return {name: members[name] for name in names if members.get(name) is not None}
-
-
-def _some(texts: list[str]) -> str:
-    return "; ".join(texts[:NAMED_MAX]) + (f"; and {len(texts) - NAMED_MAX} more" if len(texts) > NAMED_MAX else "")

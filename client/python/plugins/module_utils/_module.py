@@ -11,6 +11,7 @@ from ._api import VARIABLES, Answer, Api, UsageError
 from ._nodes import NoAnswerError, RefusedError
 from ._secrets import Secrets
 
+NAMED_MAX = 10
 CONNECTION = {
     name: {
         "type": "path" if name.endswith("_file") else "str",
@@ -35,6 +36,19 @@ class Module(AnsibleModule):  # type: ignore[misc]
         self.result: dict[str, Any] = {"changed": False, "invocation": {"module_args": {}}}
         super().__init__(argument_spec=CONNECTION | options, **rules)
 
+    def _load_params(self) -> None:
+        """Ansible would take a null argument for an absent one, and print a malformed operation with its secrets."""
+        super()._load_params()
+        operations = self.params.get("operations", [])
+        if not isinstance(operations, list) or not all(isinstance(operation, dict) for operation in operations):
+            self.fail_json("operations must be a flat list of mappings")
+        for arguments in (self.params, *operations):
+            for name, value in arguments.items():
+                if value is None and name.isidentifier() and not name.startswith("_ansible"):
+                    self.fail_json(f"{name} is null; give it a value, or omit it")
+        if _lacks_space(self.params):
+            self.fail_json("a name with a colon has no value; is the space after the colon missing?")
+
     def log(self, msg: str, log_args: Any = None) -> None:
         """Ansible calls this with the arguments."""
 
@@ -56,8 +70,18 @@ class Module(AnsibleModule):  # type: ignore[misc]
         self.exit_json(**self.result)
 
     def _fail_for(self, problem: dict[str, Any]) -> None:
+        message = problem.get("detail", problem["type"])
         details = {name: problem[name] for name in ("violations", "targets") if name in problem}
-        self.fail_json(problem.get("detail", problem["type"]), **details, **self.api.review(problem))
+        if violations := details.get("violations"):
+            for violation in violations:
+                violation.pop("value", None)  # a malformed object may contain secrets
+            message = summary(
+                [f"{one.get('target', '')} {one['path']}: {one['message']}".strip() for one in violations]
+            )
+        if review := self.api.review(problem):
+            message = f"nothing is changed yet: run this again when {review['review']} has its approvals"
+            details["detail"] = problem["detail"]
+        self.fail_json(message, **details, **review)
 
     def write(self, send: Callable[[], Answer]) -> Answer:
         """Sends what may change something. If the answer is lost, the task counts as changed."""
@@ -68,3 +92,14 @@ class Module(AnsibleModule):  # type: ignore[misc]
                 raise
             self.result["changed"] = True
             raise TaskError(f"the outcome is not known, because {error}") from error
+
+
+def summary(texts: list[str]) -> str:
+    return "; ".join(texts[:NAMED_MAX]) + (f"; and {len(texts) - NAMED_MAX} more" if len(texts) > NAMED_MAX else "")
+
+
+def _lacks_space(value: Any) -> bool:
+    """YAML reads {password:secret} as a name without a value, which a refusal would print."""
+    if isinstance(value, dict):
+        return any(_lacks_space(one) or (one is None and ":" in name) for name, one in value.items())
+    return isinstance(value, list) and any(map(_lacks_space, value))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-NOTICE = "This answer is incomplete, at each mark (cut). Ask for less: a longer path, a filter, or a lower limit."
+NOTICE = "This answer is incomplete, at each mark (cut). Narrow the path, the limit or the operations."
 CHARACTERS_PER_ITEM = 100
 ITEMS_MIN = 3
 MEMBERS_MIN = 100

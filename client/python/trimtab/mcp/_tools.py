@@ -83,6 +83,7 @@ class Tools:
             return {"value": MASK}  # a cursor would contain a secret key
         remarks = self._read("targets", target, "accounting", path=path)["remarks"]
         return {"value": value} | _given(
+            cut=depth and f"Nodes below depth {depth} are left out, and so are their names. explain lists them.",
             count=int(read.headers.get("Trimtab-Count", 0)),
             next=read.headers["Trimtab-Cursor"],
             warning=read.headers["Trimtab-Warning"],
@@ -111,16 +112,22 @@ class Tools:
     ) -> Json:
         """Lists who changed a target or a path in it, when and why, newest first. To go on, pass `next` as `before`.
 
-        With the number of a `transaction`, it shows the values that this one changed, in `target` if you name one.
+        With the number of a `transaction`, it shows the values that this one changed, at `target` and `path`.
         """
         if not transaction:
             page = self._read("transactions", target=target, path=path, limit=limit, before=before)
             return page | {"transactions": Secrets(self._api).mask(page["transactions"])}
-        if path or before:
-            raise UsageError("path and before are for the list, and not for one transaction")
+        if before:
+            raise UsageError("before is for the list, and not for one transaction")
         one = self._read("transactions", transaction)
-        changes = [change for change in one["targets"] if target in ("", change["target"])]
-        return one | {"targets": Secrets(self._api).mask(changes)}
+        changes = Secrets(self._api).mask([change for change in one["targets"] if target in ("", change["target"])])
+        for change in changes:
+            change["edits"] = [
+                edit
+                for edit in change.get("edits", [])
+                if edit["path"].startswith(path) or path.startswith(edit["path"])
+            ]
+        return one | {"targets": changes}
 
     def preview(self, operations: Operations) -> Json:
         """Validates operations as one transaction, and shows their edits. It changes nothing.
@@ -133,6 +140,7 @@ class Tools:
         for preview in answer.get("previews", []):
             if preview["outcome"] == "change" and secrets.are_revealed(preview["target"]):
                 preview["text"] = "not shown to a token that may read secrets"
+        answer["objections"] = [one for one in answer.get("objections", []) if one["check"] != "rights"]  # a proposal
         shown = ("changed", "effects", "warnings", "objections", "not-in-effect", "transfers", "previews", "targets")
         return dict(secrets.mask(_only(answer, *shown)))
 
@@ -148,7 +156,7 @@ class Tools:
             if review := self._api.review(refusal.problem):
                 return {"proposed": True, "author": author, "detail": str(refusal)} | review
             raise
-        return {"proposed": False, "detail": "the configuration has these values already"}
+        return {"proposed": False, "detail": "the values are set already, or the paths to delete do not exist"}
 
     def _read(self, *steps: str | int, **query: Any) -> Json:
         return dict(self._api.get(*steps, **_given(**query)).body)
