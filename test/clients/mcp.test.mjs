@@ -120,7 +120,8 @@ test("with an administrator's token", async t => {
     assert.ok(cut.cut && !cut.next && JSON.stringify(cut).length <= 20_000);
     assert.equal(cut.value.at(-1), `(cut) ${201 - cut.value.length} more`);
     assert.ok((await ask('get', { target, depth: 1 })).cut);
-    assert.equal((await ask('history', { transaction, target, path: '/user[name=u499]' })).targets[0].edits.length, 1);
+    assert.equal((await ask('history', { transaction, target, path: '/safe:user[name=u49]' })).targets[0].edits.length, 1);
+    assert.ok((await ask('history', { transaction, target, path: '/user[name=*]/note' })).cut);
     const first = await ask('get', { target, path: '/user' });
     const second = await ask('get', { target, path: '/user', cursor: first.next });
     assert.equal(new Set([...first.value, ...second.value].map(user => user.name)).size, 40);

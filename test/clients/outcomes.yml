@@ -41,6 +41,7 @@
         - [{operation: delete, path: /interfaces/}, variable empty]
         - [{operation: delete, path: /}, whole configuration]
         - [{operation: delete, path: /system, target: null}, target is null]
+        - [{path: /system/hostname}, "operation 1: 'value' is missing"]
       register: it
       failed_when: it is changed or item[1] not in it.msg
 
@@ -49,7 +50,7 @@
         target: acme-camera-network
         wait: 300
         operations: [{path: "/camera-network[name=yard]", value: {site: berlin, upf: upf-yard, camera: [gate]}}]
-        allow_effects: [interrupt]
+        allow_effects: [interrupt, unknown]
     - name: A destructive effect must be allowed
       trimtab.control.config:
         target: acme-camera-network

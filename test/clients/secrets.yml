@@ -34,6 +34,10 @@
     - trimtab.control.info:
       register: it
       failed_when: it.value.user[0].password != '(secret)'
+    - trimtab.control.config:
+        operations: [{operation: replace, path: /, value: "{{ it.value }}"}]
+      register: back
+      failed_when: "'to keep a masked node' not in back.msg"
     - trimtab.control.info: {reveal: true}
       register: it
       failed_when: "'no_log' not in it.msg"

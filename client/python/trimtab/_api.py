@@ -62,8 +62,8 @@ class Api:
 
     def transact(self, body: dict[str, Any], wait: int = 0, **query: Any) -> Answer:
         """Sends one transaction. It asks for approval if a rule demands that."""
-        for operation in body["operations"]:
-            _refuse_quoted_keys(operation["path"])
+        for number, operation in enumerate(body["operations"], 1):
+            _check_path(number, operation)
         prefer = f"request-approval, wait={wait}" if wait else "request-approval"
         headers = {} if query.get("dry_run") else {"Idempotency-Key": str(uuid.uuid4()), "Prefer": prefer}
         return self._send(Request("POST", _path("transactions"), _query(query), headers, body, TIMEOUT_SECONDS + wait))
@@ -104,6 +104,16 @@ def _read(response: HTTPResponse) -> Answer:
         if response.length:
             raise ConnectionError("the answer broke off")
         return Answer(response.status, response.headers, json.loads(body))
+
+
+def _check_path(number: int, operation: dict[str, Any]) -> None:
+    """Refuses what an empty variable would widen."""
+    path = operation["path"]
+    if path != "/" and (not path.startswith("/") or path.rstrip().endswith("/")):
+        raise UsageError(f"the path of operation {number} must begin with / and not end with it; is a variable empty?")
+    if path == "/" and operation["operation"] == "delete":
+        raise UsageError(f"operation {number} would delete the whole configuration; to do that, replace / with {{}}")
+    _refuse_quoted_keys(path)
 
 
 def _refuse_quoted_keys(path: str) -> None:

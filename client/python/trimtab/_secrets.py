@@ -14,7 +14,9 @@ MASK = "(secret)"
 SECRET = "x-yang-secret"
 KEYS = re.compile(r"\[([^=\]]*)=(?:\\.|[^\]\\])*\]", re.DOTALL)
 PATH = re.compile(rf"(?:/[\w:.-]+(?:{KEYS.pattern})*)+", re.DOTALL)
-TARGET = re.compile(r"/system/targets/target\[name=([^\]]*)\]")
+TARGET = re.compile(r"/system/targets/target\[name=([\w.-]+)\]")
+SUMMARIES = ("detail", "warnings", "objections")
+"""These may be about any target, so they are masked last, when all targets are known."""
 VALUES = ("before", "after", "now", "value", "enforced")
 """The members of the API's objects that hold the value at their `path`."""
 
@@ -33,7 +35,7 @@ class Secrets:
         self._targets = {operation["target"] for operation in operations if operation.get("target")}
         self._models: dict[str, dict[str, Any]] = {}
         for operation in operations:
-            if added := TARGET.fullmatch(operation["path"]):
+            if (added := TARGET.fullmatch(operation["path"])) and not self._get("targets", added[1]):
                 self._note_model(added[1], operation.get("value"))
 
     def mask(self, answer: Any, target: str | None = None) -> Any:
@@ -48,9 +50,9 @@ class Secrets:
             self._targets.add(target)
             self._note_model(target, answer)  # the history has the model of its time
         masked = dict(answer)
-        for name in sorted(answer, key=lambda name: name == "detail"):  # it repeats the rest, for all targets
+        for name in sorted(answer, key=lambda name: name in SUMMARIES):
             if name not in VALUES:
-                masked[name] = self.mask(answer[name], None if name == "detail" else target)
+                masked[name] = self.mask(answer[name], None if name in SUMMARIES else target)
             else:
                 masked[name] = self.mask_value(target, answer.get("path", "/"), answer[name]) if target else MASK
         return masked

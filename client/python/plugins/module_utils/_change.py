@@ -50,14 +50,9 @@ def _body(params: Json) -> Json:
 
 
 def _operation(number: int, operation: Json, params: Json) -> Json:
-    """Refuses what an empty variable would widen."""
-    where, path = _given(operation, "target", "selector") or _given(params, "target", "selector"), operation["path"]
+    where = _given(operation, "target", "selector") or _given(params, "target", "selector")
     if not any(name.strip() for name in where.values()):
         raise TaskError(f"operation {number} has neither a target nor a selector")
-    if path != "/" and (not path.startswith("/") or path.rstrip().endswith("/")):
-        raise TaskError(f"the path of operation {number} must begin with / and not end with it; is a variable empty?")
-    if path == "/" and operation["operation"] == "delete":
-        raise TaskError(f"operation {number} would delete the whole configuration; to do that, replace / with {{}}")
     return where | _given(operation, "operation", "path", "value")
 
 

@@ -9,7 +9,7 @@ from ansible.module_utils.basic import AnsibleModule, env_fallback
 
 from ._api import VARIABLES, Answer, Api, UsageError
 from ._nodes import NoAnswerError, RefusedError
-from ._secrets import Secrets
+from ._secrets import MASK, Secrets
 
 NAMED_MAX = 10
 CONNECTION = {
@@ -45,7 +45,7 @@ class Module(AnsibleModule):  # type: ignore[misc]
         for arguments in (self.params, *operations):
             for name, value in arguments.items():
                 if value is None and name.isidentifier() and not name.startswith("_ansible"):
-                    self.fail_json(f"{name} is null; give it a value, or omit it")
+                    self.fail_json(f"{name} is null; is a variable empty?")
         if _lacks_space(self.params):
             self.fail_json("a name with a colon has no value; is the space after the colon missing?")
 
@@ -73,11 +73,9 @@ class Module(AnsibleModule):  # type: ignore[misc]
         message = problem.get("detail", problem["type"])
         details = {name: problem[name] for name in ("violations", "targets") if name in problem}
         if violations := details.get("violations"):
+            message = summary([_describe(violation) for violation in violations])
             for violation in violations:
                 violation.pop("value", None)  # a malformed object may contain secrets
-            message = summary(
-                [f"{one.get('target', '')} {one['path']}: {one['message']}".strip() for one in violations]
-            )
         if review := self.api.review(problem):
             message = f"nothing is changed yet: run this again when {review['review']} has its approvals"
             details["detail"] = problem["detail"]
@@ -96,6 +94,14 @@ class Module(AnsibleModule):  # type: ignore[misc]
 
 def summary(texts: list[str]) -> str:
     return "; ".join(texts[:NAMED_MAX]) + (f"; and {len(texts) - NAMED_MAX} more" if len(texts) > NAMED_MAX else "")
+
+
+def _describe(violation: dict[str, Any]) -> str:
+    place = violation.get("path") or f"operation {violation.get('operation')}"
+    text = f"{violation.get('target', '')} {place}: {violation['message']}".strip()
+    if violation.get("value") == MASK and violation["rule"] == "type":
+        return f"{text} (to keep a masked node, leave it out of an update; a replace would delete it)"
+    return text
 
 
 def _lacks_space(value: Any) -> bool:

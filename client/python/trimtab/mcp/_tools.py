@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 
 from trimtab._api import Api, UsageError
 from trimtab._nodes import RefusedError
-from trimtab._secrets import MASK, Secrets, without_keys
+from trimtab._secrets import KEYS, MASK, Secrets, without_keys
 
 PAGE = 20
 Json = dict[str, Any]
@@ -114,19 +114,15 @@ class Tools:
 
         With the number of a `transaction`, it shows the values that this one changed, at `target` and `path`.
         """
+        page = self._read("transactions", target=target, path=path, limit=limit, before=before)  # also checks the path
         if not transaction:
-            page = self._read("transactions", target=target, path=path, limit=limit, before=before)
             return page | {"transactions": Secrets(self._api).mask(page["transactions"])}
         if before:
             raise UsageError("before is for the list, and not for one transaction")
         one = self._read("transactions", transaction)
         changes = Secrets(self._api).mask([change for change in one["targets"] if target in ("", change["target"])])
         for change in changes:
-            change["edits"] = [
-                edit
-                for edit in change.get("edits", [])
-                if edit["path"].startswith(path) or path.startswith(edit["path"])
-            ]
+            change["edits"] = [edit for edit in change.get("edits", []) if _overlap(edit["path"], path)]
         return one | {"targets": changes}
 
     def preview(self, operations: Operations) -> Json:
@@ -164,6 +160,22 @@ class Tools:
     def _model(self, target: str, part: str, **query: Any) -> Json:
         about = self._read("targets", target)
         return self._read("models", about["model"], about["version"], part, **query)
+
+
+def _overlap(path: str, pattern: str) -> bool:
+    """Whether one is at or below the other. A key that is left out, or is *, matches each entry."""
+    return all(
+        wanted in (name, "*") and (not keys or wanted_keys <= keys)
+        for (name, keys), (wanted, wanted_keys) in zip(_steps(path), _steps(pattern), strict=False)
+    )
+
+
+def _steps(path: str) -> list[tuple[str, set[str]]]:
+    """Each name without its module, with the keys that are no wildcards."""
+    return [
+        (step[1].rpartition(":")[2], {key[0] for key in KEYS.finditer(step[0]) if not key[0].endswith("=*]")})
+        for step in re.finditer(rf"([^/\[]+)(?:{KEYS.pattern})*", path)
+    ]
 
 
 def _transaction(operations: list[Operation]) -> Json:
