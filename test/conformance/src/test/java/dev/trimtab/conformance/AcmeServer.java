@@ -17,16 +17,19 @@ import java.util.Map;
 final class AcmeServer implements AutoCloseable {
     private static final String TARGET = "/system/v1.0.x/system/system/targets/target/acme";
 
-    private final Server server;
+    private final ServerConfig config;
     private final String password;
+    private Server server;
 
-    private AcmeServer(Path folder) {
+    private AcmeServer(Path folder, Map<String, String> more) {
         Map<String, String> settings =
                 new HashMap<>(Map.of("gnmi-port", "0", "rest-port", "0", "commit-timeout-ms", Timeouts.COMMIT_MILLIS));
         List.of("data", "plugins", "credentials")
                 .forEach(name -> settings.put(name, folder.resolve(name).toString()));
+        settings.putAll(more);
+        config = ServerConfig.parse(settings);
         List<String> said = new ArrayList<>();
-        server = Server.start(ServerConfig.parse(settings), said::add);
+        server = Server.start(config, said::add);
         password = said.getFirst().replaceFirst("user admin has the password (\\S+) .*", "$1");
     }
 
@@ -48,7 +51,18 @@ final class AcmeServer implements AutoCloseable {
 
     /** A server without targets. */
     static AcmeServer startEmpty(Path folder) {
-        return new AcmeServer(folder);
+        return startEmpty(folder, Map.of());
+    }
+
+    /** The same with further settings. */
+    static AcmeServer startEmpty(Path folder, Map<String, String> more) {
+        return new AcmeServer(folder, more);
+    }
+
+    /** It comes back on other ports, so it needs new clients. */
+    void restart() {
+        server.close();
+        server = Server.start(config, _ -> {});
     }
 
     private static void assertAccepted(Clients.Answer answer) {

@@ -11,7 +11,6 @@ import dev.trimtab.adapter.kit.contract.Site;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.net.Relay;
-import dev.trimtab.fixtures.server.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,19 +21,17 @@ import java.util.Optional;
 abstract class DeviceOperator implements Operator, Site, AutoCloseable {
     private static final String TARGET = "/api/v1/targets/device";
 
-    private final Path folder;
     private final Deque<Long> history = new ArrayDeque<>();
     final List<Relay> relays;
-    private ServerProcess server;
+    private final AcmeServer server;
     Clients clients;
     private int breaks;
     private String lastOfFirst = "";
 
     DeviceOperator(Path folder, int port) {
-        this.folder = folder;
         relays = List.of(Relay.to(port), Relay.to(port), Relay.to(port));
-        server = Program.startServer(folder);
-        clients = new Clients(server);
+        server = AcmeServer.startEmpty(folder);
+        clients = server.clients();
     }
 
     abstract String path(int entry);
@@ -122,9 +119,8 @@ abstract class DeviceOperator implements Operator, Site, AutoCloseable {
     @Override
     public void restart() {
         clients.close();
-        server.close();
-        server = Program.startServer(folder);
-        clients = new Clients(server);
+        server.restart();
+        clients = server.clients();
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
 import dev.trimtab.fixtures.netconf.SimulatedDevice;
 import dev.trimtab.fixtures.netconf.Vendor;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -60,7 +59,7 @@ class InSyncTest {
     @TempDir
     private static Path folder;
 
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
 
     private final Random random = new Random(SEED);
@@ -74,8 +73,8 @@ class InSyncTest {
     @BeforeAll
     static void start() throws IOException {
         System.out.println("seed " + SEED);
-        server = Program.startServer(folder.resolve("server"));
-        clients = new Clients(server);
+        server = AcmeServer.startEmpty(folder.resolve("server"));
+        clients = server.clients();
         addModel(clients);
     }
 
@@ -87,8 +86,8 @@ class InSyncTest {
 
     @Test
     void secondTrimtab() throws Exception {
-        try (ServerProcess second = Program.startServer(folder.resolve("second"));
-                var device = new Clients(second)) {
+        try (AcmeServer second = AcmeServer.startEmpty(folder.resolve("second"));
+                var device = second.clients()) {
             addModel(device);
             for (String settings : List.of("correct false", "report false", "report true")) {
                 String name = settings.replace(' ', '-');

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -37,15 +36,15 @@ class LemmingTest {
     private static Path folder;
 
     private static LemmingDevice device;
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
 
     @BeforeAll
     static void start() throws IOException {
         Program program = Program.installed("lemming");
         device = new LemmingDevice(program, folder);
-        server = Program.startServer(folder);
-        clients = new Clients(server);
+        server = AcmeServer.startEmpty(folder);
+        clients = server.clients();
         program.run("--models", folder.resolve("models").toString());
         send("PUT", "/api/v1/models/openconfig/1.0.0", model(folder.resolve("models/yang")));
         send("POST", "/api/v1/targets", """

@@ -10,7 +10,6 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.netconf.Habit;
 import dev.trimtab.fixtures.netconf.SimulatedDevice;
 import dev.trimtab.fixtures.netconf.Vendor;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -48,7 +47,7 @@ class NetconfProfilesTest {
     private static final String LOCK = "<lock><target><running/></target></lock>";
     private static final String OK = "<ok/>";
 
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
 
     private SimulatedDevice device;
@@ -56,8 +55,8 @@ class NetconfProfilesTest {
 
     @BeforeAll
     static void startServer(@TempDir Path folder) throws IOException {
-        server = Program.startServer(folder);
-        clients = new Clients(server);
+        server = AcmeServer.startEmpty(folder);
+        clients = server.clients();
         RouterTarget.addModel(clients);
     }
 

@@ -10,7 +10,6 @@ import dev.trimtab.fixtures.netconf.HomeCall;
 import dev.trimtab.fixtures.netconf.Netconfd;
 import dev.trimtab.fixtures.proxy.Decoy;
 import dev.trimtab.fixtures.proxy.SshSite;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ class RemoteNetconfTest {
     @TempDir
     private static Path folder;
 
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
     private static Program trimtab;
 
@@ -40,11 +39,10 @@ class RemoteNetconfTest {
 
     @BeforeAll
     static void startServer() {
-        server = ServerProcess.start(
-                Program.jar("server/app/target/trimtab-server.jar").command(),
+        server = AcmeServer.startEmpty(
                 folder.resolve("server"),
                 Map.of("call-home-address", "127.0.0.1", "call-home-port", Integer.toString(CALL_PORT)));
-        clients = new Clients(server);
+        clients = server.clients();
         trimtab = Program.trimtab()
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
         trimtab.runWithInput(server.password() + "\n", "login", "--server", clients.url(), "--user", "admin");

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.net.Ports;
 import dev.trimtab.fixtures.net.Relay;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +38,8 @@ class TesttoolTest {
                         "true",
                         "--schemas-dir",
                         modules.toString());
-        try (ServerProcess server = Program.startServer(folder.resolve("server"));
-                var clients = new Clients(server);
+        try (AcmeServer server = AcmeServer.startEmpty(folder.resolve("server"));
+                var clients = server.clients();
                 var relay = Relay.to(port)) {
             RouterTarget.addModel(clients);
             RouterTarget target =
