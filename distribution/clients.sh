@@ -19,6 +19,8 @@ case $2 in
         ;;
     typed)
         cd "$home/client/typed"
+        exec 9<. # two builds would write the same files
+        ! command -v flock >/dev/null || flock 9
         if [ ! -e target/built ] || [ -n "$(find pom.xml src "$home/docs/openapi" -newer target/built -print -quit)" ]; then
             rm -rf target
             "$home/mvnw" -B -ntp package org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \

@@ -5,12 +5,12 @@ queue=()
 
 enqueue() { queue+=("$(printf '%q ' "$@")"); }
 
-# Runs each command that no other worker has claimed in the folder $1.
+# Runs each of the commands that no other worker has claimed in the folder $1.
 work() {
     local index
     trap 'exit 130' INT # a JVM handles Ctrl-C and exits, after which Bash would go on
-    for index in "${!queue[@]}"; do
-        ! mkdir "$1/$index" 2>/dev/null || eval "${queue[index]}"
+    for index in "${!commands[@]}"; do
+        ! mkdir "$1/$index" 2>/dev/null || eval "${commands[index]}"
     done
 }
 
@@ -20,11 +20,12 @@ workers() {
     { work "$2" >&3 3>&- </dev/null | workers $(($1 - 1)) "$2" 3>&-; } 3>&1
 }
 
-# Returns when the queue is empty. Tests also wait, so there is one worker more than there are processors. Each needs up to 2 GB.
+# Returns when the queue is empty. $1 is the number of workers. Tests also wait, so the default is four for two processors. Each needs up to 2 GB.
 run_queue() {
-    local processors
+    local processors claims commands=("${queue[@]}")
+    queue=() # a command may fill and run a queue of its own
     processors=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)
-    workers $((processors < 4 ? processors + 1 : 4)) "$(mktemp -d "$logs/claims.XXXXXX")"
-    rm -rf "$logs"/claims.*
-    queue=()
+    claims=$(mktemp -d "$logs/claims.XXXXXX")
+    workers "${1:-$((processors < 2 ? 2 : 4))}" "$claims"
+    rm -rf "$claims"
 }

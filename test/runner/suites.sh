@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154
 # What each mode of `./trimtab test` runs, and in which order. Needs the other files of this folder.
 
-java_lint_checks=(lint-java lint-java-tests)
-lint_checks=(format lint-javascript lint-shell lint-portable lint-python lint-yang runner)
+java_lint_checks=(lint-java lint-java-tests format)
+lint_checks=(runner lint-javascript lint-shell lint-portable lint-python lint-yang)
 product_checks=(clients releases cluster-demo manual references example-services)
 
 # Generated inputs, the rules of the code's structure, earlier releases and the bench. Only --all and --rest run these modules.
@@ -15,9 +15,11 @@ enqueue_checks() {
     done
 }
 
+# Runs the checks $@ in the processor time that all else leaves.
 run_at_low_priority() (
     renice -n 19 -p "$(exec sh -c 'echo "$PPID"')" >/dev/null # this subshell
-    run_check "$1"
+    enqueue_checks "$@"
+    run_queue
 )
 
 check_packages() { run_check archive && run_check packages; }
@@ -39,7 +41,7 @@ run_usual() { run_modules "$usual_tests" demo portal; }
 
 prepare_integration() {
     build
-    enqueue_checks programs quick-starts typed-client
+    enqueue_checks programs quick-starts
     run_queue
 }
 
@@ -56,9 +58,8 @@ has_turn() {
     return 1
 }
 
-# What --all adds to the usual run.
-run_rest() {
-    local module name apart tagged
+run_integration() {
+    local module apart tagged
     prepare_integration
     ! has_turn 1 "the browser's pages" || enqueue_checks browser-pages
     if has_turn 2 "the packaging and the browser's journeys"; then
@@ -84,14 +85,18 @@ run_rest() {
             enqueue test_module "$module, integration" "$module" "$other_tests" "${apart[@]/#/!}"
         fi
     done
-    enqueue_checks "${lint_checks[@]}" "${product_checks[@]}"
+    enqueue_checks "${product_checks[@]}" "${lint_checks[@]}"
     run_queue
-    # Its clients load the nodes for as long as it lasts, and a node that starves loses its lead. So others get only what it leaves.
-    enqueue test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
-    for name in "${java_lint_checks[@]}"; do
-        enqueue run_at_low_priority "$name"
-    done
-    run_queue
+    # A node that starves loses its lead, so no other test runs beside this one.
+    test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
+}
+
+# What --all adds to the usual run. The integration tests often wait, and the Java linters fill that time.
+run_rest() {
+    build
+    enqueue run_integration
+    enqueue run_at_low_priority "${java_lint_checks[@]}"
+    run_queue 2
     run_check example-adapter # it runs Maven on the modules' folders, so never beside their tests
     run_check conformance-table
 }
