@@ -112,6 +112,20 @@ final class KeysAndValuesTest {
     }
 
     @Test
+    void emptyKeyDoesNotStandForEveryEntry() {
+        rest.put(THINGS + "/x", "{'big': '1'}");
+        rest.put(THINGS + "/y", "{'big': '2'}");
+
+        Answer refused = rest.delete(THINGS + "/");
+
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("the key of the entry is empty");
+        assertThat(rest.delete(THINGS + "/y/").status()).isEqualTo(200);
+        assertThat(rest.get(THINGS + "/").json()).hasSize(1);
+        assertThat(rest.delete(THINGS).status()).isEqualTo(200);
+    }
+
+    @Test
     void starInABodyDoesNotStandForEveryEntryEither() {
         rest.put(THINGS + "/x", "{'big': '1'}");
 

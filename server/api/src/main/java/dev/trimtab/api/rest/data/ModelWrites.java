@@ -76,12 +76,23 @@ public record ModelWrites(
 
     public void delete(Context ctx, Principal principal) {
         ModelRequest request = request(ctx, principal, Verb.DELETE);
+        refuseEmptyKey(ctx, request);
         WriteOptions options = options(ctx);
         if (!request.path().isRoot() && !changes.isKeyUsed(principal, options)) {
             request.visible().require(request.path(), Content.CONFIG);
         }
         Operation operation = new Operation.Delete(request.target(), request.path());
         change(ctx, principal, request, List.of(operation), Created.NEVER, options);
+    }
+
+    /** A client that puts an empty key into the URL of an entry does not mean the whole list. */
+    private void refuseEmptyKey(Context ctx, ModelRequest request) {
+        if (urls == NodeUrls.OF_MODEL
+                && request.place().kind() == Resource.Kind.LIST
+                && ctx.req().getRequestURI().endsWith("/")) {
+            throw Json.malformed("the key of the entry is empty; to delete all of " + request.path()
+                    + ", leave out the slash at the end of the URL");
+        }
     }
 
     private ModelRequest request(Context ctx, Principal principal, Verb verb) {
