@@ -131,6 +131,12 @@ test("with an administrator's token", async t => {
     assert.match((await refused('preview', { operations: [update('plain', "/user[name='a']/level", 1)] })).detail, /without quotes/);
   });
 
+  await t.test('the history of what is misspelt is not empty, but refused', async () => {
+    for (const input of [{ target: 'plane' }, { target: 'plain', path: '/users' }, { target: 'plain', path: '/*/level' }]) {
+      await refused('history', input);
+    }
+  });
+
   await t.test('a refusal has all violations', async () => {
     const operations = Array.from({ length: 200 }, (_, n) => update('plain', `/user[name=u${n}]/level`, 999));
     assert.equal((await refused('propose', { operations, comment: 'why' })).violations.length, 200);

@@ -39,6 +39,7 @@
       loop:
         - [{operation: delete, path: ""}, variable empty]
         - [{operation: delete, path: /interfaces/}, variable empty]
+        - [{path: "/interfaces/interface[name=]/mtu", value: 1400}, variable empty]
         - [{operation: delete, path: /}, whole configuration]
         - [{operation: delete, path: /system, target: null}, target is null]
         - [{path: /system/hostname}, "operation 1: 'value' is missing"]
@@ -74,7 +75,7 @@
 
     - name: What is misspelt is not absent
       trimtab.control.info: {target: "{{ item[0] }}", path: "{{ item[1] }}"}
-      loop: [[acne, /site], [acme, /sight]]
+      loop: [[acne, /site], [acme, /sight], [acme, "/site[site-id=berlin]/"], [acme, "/site[site-id=]"]]
       register: it
       failed_when: it is not failed
 

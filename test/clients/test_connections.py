@@ -35,9 +35,20 @@ class OtherProgram(BaseHTTPRequestHandler):
         self.server.posts += 1
 
 
+class TlsAlert(BaseHTTPRequestHandler):
+    """Answers plain HTTP as a port with TLS does."""
+
+    def do_GET(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.wfile.write(b"\x15\x03\x03\x00\x02\x02\x50")
+
+    def do_PATCH(self):
+        self.do_GET()
+
+
 class ConnectionsTest(unittest.TestCase):
-    def serve(self, tls=None):
-        server = HTTPServer(("127.0.0.1", 0), OtherProgram)
+    def serve(self, tls=None, handler=OtherProgram):
+        server = HTTPServer(("127.0.0.1", 0), handler)
         server.posts = 0
         if tls:
             server.socket = tls.wrap_socket(server.socket, server_side=True)
@@ -52,6 +63,7 @@ class ConnectionsTest(unittest.TestCase):
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(f"{folder}/server/tls.crt", f"{folder}/server/tls.key")
         other = {"TRIMTAB_SERVER": f"https://localhost:{self.serve(tls).server_port}"}
+        only_tls = {"TRIMTAB_SERVER": f"http://127.0.0.1:{self.serve(handler=TlsAlert).server_port}"}
         closed = self.enterContext(socket.socket())
         closed.bind(("127.0.0.1", 0))
         for variables, expected in [
@@ -59,6 +71,7 @@ class ConnectionsTest(unittest.TestCase):
             ({"TRIMTAB_SERVER": "localhost"}, "such as https://"),
             ({"TRIMTAB_SERVER": f"http://127.0.0.1:{closed.getsockname()[1]}"}, "no (node|server) answers"),
             ({"TRIMTAB_CA_FILE": "missing.pem"}, "missing.pem"),
+            (only_tls, "scheme and port"),
             (other, "certificate is not trusted"),
             (other | {"TRIMTAB_CA_FILE": f"{folder}/server/ca.crt"}, "not from Trimtab"),
         ]:

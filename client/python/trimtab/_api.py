@@ -17,6 +17,7 @@ from ._nodes import Nodes, RefusedError, Request
 ANSWER_MIB_MAX = 256
 RETRY_FOR_SECONDS = 10
 TIMEOUT_SECONDS = 120
+KEYS = re.compile(r"\[([^=\]]*)=((?:\\.|[^\]\\])*)\]", re.DOTALL)
 VARIABLES = {name: f"TRIMTAB_{name.upper()}" for name in ("server", "token", "ca_file", "cert_file", "key_file")}
 """The environment variable for each argument of Api."""
 
@@ -57,19 +58,24 @@ class Api:
 
     def get(self, *steps: str | int, **query: Any) -> Answer:
         """Reads below /api/v1. Query parameters that are None are left out."""
-        _refuse_quoted_keys(query.get("path", ""))
+        _check_keys(query.get("path", ""))
         return self._send(Request("GET", _path(*steps), _query(query), timeout=TIMEOUT_SECONDS))
 
     def transact(self, body: dict[str, Any], wait: int = 0, **query: Any) -> Answer:
         """Sends one transaction. It asks for approval if a rule demands that."""
         for number, operation in enumerate(body["operations"], 1):
-            _check_path(number, operation)
+            check_path(operation["path"], f"the path of operation {number}")
+            if operation["path"] == "/" and operation["operation"] == "delete":
+                raise UsageError(
+                    f"operation {number} would delete the whole configuration; to do that, replace / with {{}}"
+                )
         prefer = f"request-approval, wait={wait}" if wait else "request-approval"
         headers = {} if query.get("dry_run") else {"Idempotency-Key": str(uuid.uuid4()), "Prefer": prefer}
         return self._send(Request("POST", _path("transactions"), _query(query), headers, body, TIMEOUT_SECONDS + wait))
 
     def call(self, target: str, path: str, arguments: dict[str, Any]) -> Answer:
         """Calls an action, at most once."""
+        check_path(path)
         url, headers = _path("targets", target, "actions"), {"Prefer": "request-approval"}
         return self._send(
             Request("POST", url, {"path": path}, headers, arguments, TIMEOUT_SECONDS, is_idempotent=False)
@@ -106,20 +112,20 @@ def _read(response: HTTPResponse) -> Answer:
         return Answer(response.status, response.headers, json.loads(body))
 
 
-def _check_path(number: int, operation: dict[str, Any]) -> None:
+def check_path(path: str, name: str = "the path") -> None:
     """Refuses what an empty variable would widen."""
-    path = operation["path"]
     if path != "/" and (not path.startswith("/") or path.rstrip().endswith("/")):
-        raise UsageError(f"the path of operation {number} must begin with / and not end with it; is a variable empty?")
-    if path == "/" and operation["operation"] == "delete":
-        raise UsageError(f"operation {number} would delete the whole configuration; to do that, replace / with {{}}")
-    _refuse_quoted_keys(path)
+        raise UsageError(f"{name} must begin with / and not end with it; is a variable empty?")
+    _check_keys(path)
 
 
-def _refuse_quoted_keys(path: str) -> None:
-    """XPath quotes a key. Here the quotes would be part of it, and so name another entry."""
-    if re.search(r"""\[[\w:.-]+=(['"])[^\]]*\1\]""", path):
-        raise UsageError("write the keys of a path without quotes, as in /site[site-id=berlin]")
+def _check_keys(path: str) -> None:
+    """Refuses keys that the server takes, but that would name another entry than the intended one."""
+    for name, value in KEYS.findall(path):
+        if not value:
+            raise UsageError(f"the key {name} has no value; is a variable empty?")
+        if re.fullmatch(r"""(['"]).*\1""", value):  # as in XPath
+            raise UsageError("write the keys of a path without quotes, as in /site[site-id=berlin]")
 
 
 def _path(*steps: str | int) -> str:

@@ -7,12 +7,11 @@ from collections.abc import Sequence
 from functools import cache
 from typing import Any
 
-from ._api import Api
+from ._api import KEYS, Api
 from ._nodes import RefusedError
 
 MASK = "(secret)"
 SECRET = "x-yang-secret"
-KEYS = re.compile(r"\[([^=\]]*)=(?:\\.|[^\]\\])*\]", re.DOTALL)
 PATH = re.compile(rf"(?:/[\w:.-]+(?:{KEYS.pattern})*)+", re.DOTALL)
 TARGET = re.compile(r"/system/targets/target\[name=([\w.-]+)\]")
 SUMMARIES = ("detail", "warnings", "objections")

@@ -51,12 +51,14 @@ value:
   type: raw
 """
 
+from ..module_utils._api import check_path
 from ..module_utils._module import Module
 from ..module_utils._nodes import RefusedError
 
 
 def read(module: Module) -> None:
     target, path = module.params["target"], module.params["path"]
+    check_path(path)
     try:
         answer = module.api.get(
             "targets", target, "data", path=path, content=module.params["content"], filter=module.params["filter"]

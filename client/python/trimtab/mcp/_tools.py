@@ -7,9 +7,9 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
-from trimtab._api import Api, UsageError
+from trimtab._api import KEYS, Api, UsageError
 from trimtab._nodes import RefusedError
-from trimtab._secrets import KEYS, MASK, Secrets, without_keys
+from trimtab._secrets import MASK, Secrets, without_keys
 
 PAGE = 20
 Json = dict[str, Any]
@@ -114,7 +114,9 @@ class Tools:
 
         With the number of a `transaction`, it shows the values that this one changed, at `target` and `path`.
         """
-        page = self._read("transactions", target=target, path=path, limit=limit, before=before)  # also checks the path
+        page = self._read("transactions", target=target, path=path, limit=limit, before=before)
+        if target:  # the server finds nothing for what is misspelt, and does not say why
+            self._model(target, "schema", path=without_keys(path) or "/")
         if not transaction:
             return page | {"transactions": Secrets(self._api).mask(page["transactions"])}
         if before:
@@ -165,7 +167,7 @@ class Tools:
 def _overlap(path: str, pattern: str) -> bool:
     """Whether one is at or below the other. A key that is left out, or is *, matches each entry."""
     return all(
-        wanted in (name, "*") and (not keys or wanted_keys <= keys)
+        wanted == name and (not keys or wanted_keys <= keys)
         for (name, keys), (wanted, wanted_keys) in zip(_steps(path), _steps(pattern), strict=False)
     )
 
@@ -173,7 +175,7 @@ def _overlap(path: str, pattern: str) -> bool:
 def _steps(path: str) -> list[tuple[str, set[str]]]:
     """Each name without its module, with the keys that are no wildcards."""
     return [
-        (step[1].rpartition(":")[2], {key[0] for key in KEYS.finditer(step[0]) if not key[0].endswith("=*]")})
+        (step[1].rpartition(":")[2], {key[0] for key in KEYS.finditer(step[0]) if key[2] != "*"})
         for step in re.finditer(rf"([^/\[]+)(?:{KEYS.pattern})*", path)
     ]
 

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -46,14 +47,18 @@ public final class Connections {
     public static String explain(ApiException failure) {
         Throwable cause = failure.getCause();
         if (cause instanceof SSLException) {
-            return "the server's certificate is not trusted, or it has no TLS: check TRIMTAB_SERVER and TRIMTAB_CA_FILE";
+            return "the server's certificate is not trusted or is for another name, or the server has no TLS:"
+                    + " check TRIMTAB_SERVER and TRIMTAB_CA_FILE";
         }
         if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
             return "no server answers at TRIMTAB_SERVER, and nothing is changed";
         }
+        if (cause instanceof HttpTimeoutException) {
+            return "the server has not answered in time, so the outcome is not known";
+        }
         if (cause != null) {
-            return "there is no valid answer from TRIMTAB_SERVER, so the outcome is not known: "
-                    + cause.toString().lines().findFirst().orElseThrow();
+            return "there is no valid HTTP answer, so the outcome is not known:"
+                    + " check the scheme and port of TRIMTAB_SERVER, and that the server still runs";
         }
         if (failure.getResponseHeaders() == null) {
             return failure.getMessage();
