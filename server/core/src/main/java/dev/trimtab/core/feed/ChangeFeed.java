@@ -59,7 +59,7 @@ public final class ChangeFeed {
         this.octetsMax = octetsMax;
     }
 
-    /** Makes a change of the next sequence number. */
+    /** Makes a change of the next sequence number, under the feed's lock. */
     @FunctionalInterface
     public interface Numbered {
         Change at(long sequence);

@@ -46,6 +46,8 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  *
  * <p>Thread-safe: reads take no lock. The transaction service alone publishes intended configurations; what observes a target
  * reports its operational state.
+ *
+ * <p>A view is replaced under the feed's lock. So whoever has seen the view finds its change in the feed, and does not take it for news.
  */
 public final class Targets {
     private static final Path ENTRIES = Path.parse("/system/targets");
@@ -243,24 +245,29 @@ public final class Targets {
                 byModel.computeIfAbsent(snapshot.model().id().name(), _ -> new ConcurrentSkipListSet<>())
                         .add(snapshot.target());
             }
-            TargetView view =
-                    views.merge(snapshot.target(), TargetView.of(snapshot), (present, _) -> present.with(snapshot));
             bytes.addAndGet(snapshot.bytes() - bytes(before));
-            if (before != null || !edits.isEmpty()) {
-                feed.publish(
-                        heapBytes,
-                        sequence -> new Change(
-                                sequence,
-                                snapshot.target(),
-                                Change.Tree.INTENDED,
-                                snapshot.transaction(),
-                                snapshot.time(),
-                                edits,
-                                before == null ? null : held(before),
-                                held(view)));
+            if (before == null && edits.isEmpty()) {
+                replace(snapshot);
+            } else {
+                feed.publish(heapBytes, sequence -> {
+                    TargetView view = replace(snapshot);
+                    return new Change(
+                            sequence,
+                            snapshot.target(),
+                            Change.Tree.INTENDED,
+                            snapshot.transaction(),
+                            snapshot.time(),
+                            edits,
+                            before == null ? null : held(before),
+                            held(view));
+                });
             }
         }
         changes.add(snapshot.target(), Aspect.CONFIGURATION);
+    }
+
+    private TargetView replace(TargetSnapshot snapshot) {
+        return views.merge(snapshot.target(), TargetView.of(snapshot), (present, _) -> present.with(snapshot));
     }
 
     /** The part of a view that the feed keeps. It lacks reported state, of which the feed would keep many versions alive. */
@@ -332,10 +339,10 @@ public final class Targets {
                 return;
             }
             var view = new TargetView(before.snapshot(), new OperationalSnapshot(tree.takeSnapshot()::readNode, time));
-            views.put(target, view);
-            feed.publish(
-                    TreeFootprint.heapBytes(candidate),
-                    sequence -> new Change(sequence, target, Change.Tree.OPERATIONAL, 0, time, changed, before, view));
+            feed.publish(TreeFootprint.heapBytes(candidate), sequence -> {
+                views.put(target, view);
+                return new Change(sequence, target, Change.Tree.OPERATIONAL, 0, time, changed, before, view);
+            });
             changes.add(target, Aspect.STATE);
             if (target.equals(TargetId.SYSTEM)) {
                 changed.stream()
