@@ -132,9 +132,8 @@ test("with an administrator's token", async t => {
   });
 
   await t.test('the history of what is misspelt is not empty, but refused', async () => {
-    for (const input of [{ target: 'plane' }, { target: 'plain', path: '/users' }, { target: 'plain', path: '/*/level' }]) {
-      await refused('history', input);
-    }
+    await refused('history', { target: 'plane' });
+    for (const path of ['/users', '/*/level', '/user[nme=a]']) await refused('history', { target: 'plain', path });
   });
 
   await t.test('a refusal has all violations', async () => {

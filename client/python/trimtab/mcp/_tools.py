@@ -115,8 +115,8 @@ class Tools:
         With the number of a `transaction`, it shows the values that this one changed, at `target` and `path`.
         """
         page = self._read("transactions", target=target, path=path, limit=limit, before=before)
-        if target:  # the server finds nothing for what is misspelt, and does not say why
-            self._model(target, "schema", path=without_keys(path) or "/")
+        if target:
+            self._require_node(target, path)
         if not transaction:
             return page | {"transactions": Secrets(self._api).mask(page["transactions"])}
         if before:
@@ -155,6 +155,14 @@ class Tools:
                 return {"proposed": True, "author": author, "detail": str(refusal)} | review
             raise
         return {"proposed": False, "detail": "the values are set already, or the paths to delete do not exist"}
+
+    def _require_node(self, target: str, path: str) -> None:
+        """The server's history takes any target and path, also a misspelt one."""
+        self._model(target, "schema", path=without_keys(path) or "/")
+        for key in KEYS.finditer(path):
+            node = without_keys(path[: key.start()])
+            if key[1] not in self._model(target, "schema", path=node).get("x-yang-key", "").split():
+                raise UsageError(f"{node} has no key {key[1]}")
 
     def _read(self, *steps: str | int, **query: Any) -> Json:
         return dict(self._api.get(*steps, **_given(**query)).body)
