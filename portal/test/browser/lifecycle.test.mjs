@@ -98,10 +98,17 @@ it('shows an uninstall first, and asks before the commit and before its undo', a
   await page.getByRole('button', { name: 'Commit' }).click();
   await page.waitForURL(/history/);
 
+  // An undo uninstalls a release only after Fleet has reported that it is new.
+  await page.goto(`${portal.url}/portal/targets/edge`);
+  await page.getByRole('link', { name: 'Versions and health' }).click();
+  const ready = row(page, 'edge-10').getByText('ready');
+  await row(page, 'edge-10').waitFor();
+  await ready.first().waitFor({ state: 'detached' });
   const { transaction } = await portal.request('PUT', `${DATA}?path=/cluster[name=edge-10]/label[name=tier]`, {
     name: 'tier',
     value: 'edge',
   });
+  await ready.nth(1).waitFor();
   await page.goto(`${portal.url}/portal/history/${transaction}`);
   await page.getByRole('button', { name: /^Undo/ }).click();
   await page.getByRole('alert').getByText('uninstalls the release monitoring/monitoring').waitFor();
