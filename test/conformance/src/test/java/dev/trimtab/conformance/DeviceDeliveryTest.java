@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
@@ -63,7 +62,6 @@ class DeviceDeliveryTest {
     void simulator(@TempDir Path folder) throws Exception {
         try (var device = SimulatedDevice.start();
                 var operator = new Interfaces(folder, device)) {
-            operator.send("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload());
             operator.check("device", "\"tls\": false");
         }
     }

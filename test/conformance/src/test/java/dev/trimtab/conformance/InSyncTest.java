@@ -13,6 +13,7 @@ import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
 import dev.trimtab.fixtures.netconf.SimulatedDevice;
 import dev.trimtab.fixtures.netconf.Vendor;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
@@ -59,7 +60,7 @@ class InSyncTest {
     @TempDir
     private static Path folder;
 
-    private static AcmeServer server;
+    private static ServerProcess server;
     private static Clients clients;
 
     private final Random random = new Random(SEED);
@@ -73,8 +74,8 @@ class InSyncTest {
     @BeforeAll
     static void start() throws IOException {
         System.out.println("seed " + SEED);
-        server = AcmeServer.startEmpty(folder.resolve("server"));
-        clients = server.clients();
+        server = Program.startServer(folder.resolve("server"));
+        clients = new Clients(server);
         addModel(clients);
     }
 
@@ -86,8 +87,8 @@ class InSyncTest {
 
     @Test
     void secondTrimtab() throws Exception {
-        try (AcmeServer second = AcmeServer.startEmpty(folder.resolve("second"));
-                var device = second.clients()) {
+        try (ServerProcess second = Program.startServer(folder.resolve("second"));
+                var device = new Clients(second)) {
             addModel(device);
             for (String settings : List.of("correct false", "report false", "report true")) {
                 String name = settings.replace(' ', '-');
