@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -36,15 +37,15 @@ class LemmingTest {
     private static Path folder;
 
     private static LemmingDevice device;
-    private static AcmeServer server;
+    private static ServerProcess server;
     private static Clients clients;
 
     @BeforeAll
     static void start() throws IOException {
         Program program = Program.installed("lemming");
         device = new LemmingDevice(program, folder);
-        server = AcmeServer.startEmpty(folder);
-        clients = server.clients();
+        server = Program.startServer(folder);
+        clients = new Clients(server);
         program.run("--models", folder.resolve("models").toString());
         send("PUT", "/api/v1/models/openconfig/1.0.0", model(folder.resolve("models/yang")));
         send("POST", "/api/v1/targets", """

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -42,7 +43,7 @@ class NetworkServicesTest {
     private static LemmingDevice pe;
     private static Netconfd ce;
     private static Ncclient atCe;
-    private static AcmeServer server;
+    private static ServerProcess server;
     private static Clients clients;
 
     @BeforeAll
@@ -57,8 +58,8 @@ class NetworkServicesTest {
         pe = new LemmingDevice(Program.installed("lemming"), folder);
         ce = startNetconfd(models.resolve("ietf"));
         atCe = ce.client();
-        server = AcmeServer.startEmpty(folder.resolve("server"));
-        clients = server.clients();
+        server = Program.startServer(folder.resolve("server"));
+        clients = new Clients(server);
         addModel(models.resolve("openconfig"));
         addModel(models.resolve("ietf"));
         send(
