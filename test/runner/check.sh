@@ -16,7 +16,7 @@ stub() {
 }
 
 for program in portal/test/unit.sh test/{lint/{run,java,portable},tools/{install.sh,conformance,yang-lint},install/{artifacts,without-loops}.sh} \
-    test/{runner,install,examples,compatibility,clients}/check.sh test/clients/sanity.sh distribution/manual/build.sh; do
+    test/{runner,install,examples,compatibility,clients}/check.sh test/clients/sanity.sh distribution/{clients,manual/build}.sh; do
     stub "$program"
 done
 # shellcheck disable=SC2016 # the stubs expand them
@@ -152,7 +152,7 @@ expect 1 ' 2 failed' FORMAT=1 WRONG=1 ./trimtab test --all
 [ "$(checks)" = "$all" ] || fail 'a failure keeps checks from running'
 expect 1 ' 0 failed' WRONG=1 .ci/run
 
-expect 0 '^7 passed' ./trimtab test --thorough server
+expect 0 '^8 passed' ./trimtab test --thorough server
 called 1 '^test/tools/install.sh .*keycloak'
 expect 0 ' 0 failed' ./trimtab test --thorough portal install clone removal
 called 1 '^test/install/without-loops.sh'

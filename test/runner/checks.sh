@@ -19,6 +19,7 @@ run_check() {
 
 define_check programs "installs other people's programs into .tools" '' install_programs
 define_check quick-starts "prepares the JVMs' caches" '' refresh_test_cache
+define_check typed-client 'builds the typed Java client' '' 'distribution/clients.sh target/client typed'
 define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'

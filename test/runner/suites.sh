@@ -41,7 +41,7 @@ run_usual() { run_modules "$usual_tests" demo portal; }
 
 prepare_integration() {
     build
-    enqueue_checks programs quick-starts
+    enqueue_checks programs quick-starts typed-client # or lint-java would build it at low priority, while others wait
     run_queue
 }
 
