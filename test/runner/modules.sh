@@ -33,6 +33,8 @@ modules_with() {
     done
 }
 
+in_folder() { cd "$1" && exec "${@:2}"; }
+
 # test_module NAME MODULE TAGS [PATTERN...]: the patterns are those of dev.trimtab.testing.run.Selection.
 test_module() {
     local name=$1 module=$2 files begun=$SECONDS counts outcome=ok tuning=()
@@ -45,10 +47,10 @@ test_module() {
     files=$(files_of "$name")
     : >"$files.tsv"
     echo "$name" >"$files.running"
-    (cd "$module" && exec "$java" "@$distribution/server.options" "@$home/test/runner/"{short-lived,jvm}.options "-Dtrimtab.home=$home" \
+    timed "$name" in_folder "$module" "$java" "@$distribution/server.options" "@$home/test/runner/"{short-lived,jvm}.options "-Dtrimtab.home=$home" \
         "-Dtrimtab.corpora=$home/../shared/corpora" "-Dtrimtab.repeat=$repeat" "${tuning[@]}" "${java_options[@]}" \
-        -cp "$PWD/target/test-classes:$PWD/target/classes:$(<target/test-class-path)" \
-        dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}") </dev/null 2>"$files.log"
+        -cp "$home/$module/target/test-classes:$home/$module/target/classes:$(<"$module/target/test-class-path")" \
+        dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}" </dev/null 2>"$files.log"
     rm "$files.running"
     if ! grep -qx end "$files.tsv"; then
         printf 'failed\t%s\n' "$name" >>"$files.tsv"

@@ -7,8 +7,19 @@ started=$SECONDS
 # The path of the log and the results of $1, without an extension.
 files_of() { printf '%s/%s' "$logs" "${1//[^A-Za-z0-9]/-}"; }
 
+# timed NAME COMMAND...: runs the command in a subshell, and notes the processor time of all the processes that it has waited for.
+timed() (
+    ("${@:2}")
+    status=$?
+    times >"$(files_of "$1").cpu"
+    exit "$status"
+)
+
+# Prints the sum of the output of `times` in the files $@, in whole seconds.
+processor_seconds() { cat "$@" 2>/dev/null | tr ',ms' '.  ' | awk '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%d\n", sum + 0.5 }'; }
+
 # report OUTCOME NAME SECONDS [DETAILS]
-report() { printf '%-7s %-40s %4d s  %s\n' "$1" "$2" "$3" "${4:-}"; }
+report() { printf '%-7s %-40s %4d s %5d s CPU  %s\n' "$1" "$2" "$3" "$(processor_seconds "$(files_of "$2").cpu")" "${4:-}"; }
 
 # Prints the end of the log $2 of $1, which has failed, and the arguments $3 that repeat it.
 report_failure() {
@@ -21,7 +32,7 @@ check() {
     local name=$1 files begun=$SECONDS status=0
     files=$(files_of "$name")
     echo "$name" >"$files.running"
-    ("${@:2}") </dev/null >"$files.log" 2>&1 || status=$?
+    timed "$name" "${@:2}" </dev/null >"$files.log" 2>&1 || status=$?
     rm "$files.running"
     if [ "$status" -eq 0 ]; then
         printf 'passed\t%s\n' "$name" >"$files.tsv"
@@ -68,6 +79,8 @@ summarize() {
         sort | uniq -c | sed -E 's/^ *([0-9]+) /\1 of /' | section 'Skipped:'
     awk -F '\t' '$1 == "failed" && $3 != "" && ++n <= 10 { print $2 ": " $3 }' "${results[@]}" | section 'The first causes:'
     awk -F '\t' '$1 == "failed" { print $2 }' "${results[@]}" | sort -u | section 'Failed:'
-    printf '\n%d s; the logs are in %s\n' $((SECONDS - started)) "$logs"
+    times >"$logs/all.times"
+    printf '\n%d s, and %d s CPU, of which the jobs took %d s and the build most of the rest. The logs are in %s\n' $((SECONDS - started)) \
+        "$(processor_seconds "$logs/all.times")" "$(processor_seconds "$logs"/*.cpu)" "$logs"
     count "${results[@]}"
 }
