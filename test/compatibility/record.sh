@@ -4,7 +4,7 @@
 #   test/compatibility/record.sh CHECKOUT NUMBER
 #
 # Writes src/test/resources/releases/COMMIT/ beside this script. NUMBER chooses the addresses in the recording: take one that the class
-# Release does not have yet. It needs JAVA_HOME, curl, jq, openssl, a build of this checkout, and buf, mongod and netconfd in its .tools.
+# Release does not have yet. It needs JAVA_HOME, curl, git, jq, openssl, ssh-keygen, a build of this checkout, and buf, mongod and netconfd in its .tools.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 home=$here/../..
@@ -26,6 +26,8 @@ api() { curl -sS --fail-with-body -u "admin:$password" -H 'Content-Type: applica
 
 # shellcheck source=test/compatibility/record-features.sh
 . "$here/record-features.sh"
+# shellcheck source=test/compatibility/record-delivery.sh
+. "$here/record-delivery.sh"
 
 start_server() {
     printf 'gnmi-port = 0\nrest-port = 19080\n' > "$work/settings"
@@ -135,10 +137,12 @@ done
 [ -z "$has_features" ] || check_deadlines
 kill -9 "$server" "$adapter"
 [ "$format" -lt 3 ] || add_member
+[ "$format" -lt 7 ] || add_delivery
 [ "$format" -lt 6 ] || add_hold
 rm -rf plugins
 "$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
 
+git -C "$release" rev-parse HEAD > "$here/newest-release"
 "$home/.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$out/protocols.binpb"
 "$here/commands.sh" "$release/trimtab" > "$out/commands.txt"
 if [ "$format" != 1 ]; then

@@ -48,7 +48,7 @@ final class RecordedBackends implements AutoCloseable {
     }
 
     /** It has kept the unconfirmed power, so that only the server can undo that. */
-    private static Netconfd startDevice(Path folder) throws IOException, InterruptedException {
+    static Netconfd startDevice(Path folder) throws IOException, InterruptedException {
         Files.setPosixFilePermissions(folder.resolve("host-key"), PosixFilePermissions.fromString("rw-------"));
         Files.writeString(folder.resolve("startup.xml"), """
                 <config xmlns="urn:ietf:params:xml:ns:netconf:base:1.0">

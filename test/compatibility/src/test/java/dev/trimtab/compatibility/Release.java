@@ -1,5 +1,6 @@
 package dev.trimtab.compatibility;
 
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -31,7 +34,9 @@ enum Release {
     /** 0.5.0, which has format 6 too. */
     VERSION_0_5_0("c3c27b8d", 5),
     /** On the way to 0.6.0. */
-    FORMAT_7("b2d8159d", 6);
+    FORMAT_7("b2d8159d", 6),
+    /** 0.6.0, which has format 7 too. */
+    VERSION_0_6_0("d74c4c45", 7);
 
     private static final int BLOCK_BYTES = 1 << 16;
 
@@ -42,6 +47,14 @@ enum Release {
     Release(String commit, int number) {
         this.commit = commit;
         this.number = number;
+    }
+
+    /** The recordings from {@code first} on. Those on the way to a release with the same format are left to the thorough run. */
+    static Stream<Release> since(Release first) {
+        return Stream.of(values())
+                .filter(release -> release.compareTo(first) >= 0)
+                .filter(release -> Scale.isThorough()
+                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7).contains(release));
     }
 
     /** The host at which the recorded server calls its backends. */

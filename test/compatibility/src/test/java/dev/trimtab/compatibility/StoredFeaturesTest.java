@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "VERSION_0_4_0, MEMBER",
     "FORMAT_5, FOLDER",
     "FORMAT_6, FOLDER",
-    "VERSION_0_5_0, FOLDER"
+    "VERSION_0_5_0, FOLDER",
+    "VERSION_0_6_0, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
@@ -133,7 +134,7 @@ class StoredFeaturesTest {
 
     @Test
     void undoOfAStoredImportLeavesTheDeviceAlone() throws IOException {
-        assumeTrue(release == Release.VERSION_0_5_0, "earlier recordings have no import");
+        assumeTrue(release.compareTo(Release.VERSION_0_5_0) >= 0, "earlier recordings have no import");
         awaitUndoAtTheDevice();
         JsonNode imported =
                 find(expected("transactions").required("transactions"), "comment", "imported from the backend");
