@@ -27,6 +27,7 @@ Runs the tests that need no other program, the demo and one kill of a server. Th
                releases, and the kills and faults of servers and clusters.
   --rest       Runs only what --all adds, after a run without options.
   --turn HASH  With --all or --rest: of the slowest parts, runs those whose turn it is at this commit.
+               The Java linters then read only the files that have changed since the newest release.
   --thorough   Uses large counts, and programs that take minutes to install.
   -D...        Goes to the JVMs of the tests, as do -X..., -agentlib:... and -javaagent:...
 
@@ -70,6 +71,10 @@ parse_test_arguments() {
     [[ ${#names[@]} -eq 0 || $mode = thorough ]] || mode=named
     [ "$mode" != thorough ] || repeat+=' --thorough'
     [ ${#java_options[@]} -eq 0 ] || repeat+=$(printf ' %q' "${java_options[@]}")
+    # Random faults are the same in each run of a commit. An option of the user comes later, and wins.
+    local commit
+    commit=$(git rev-parse HEAD 2>/dev/null) || commit=1
+    java_options=("-Dtrimtab.faults.seed=$((16#${commit:0:8}))" "${java_options[@]}")
 }
 
 run_thorough() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.testing.Seed;
 import dev.trimtab.workflow.State.Result;
 import dev.trimtab.workflow.State.Status;
 import java.io.IOException;
@@ -144,7 +145,7 @@ class RebuiltEngineTest {
 
     @Test
     void nobodyNoticesThatTheEngineWasDropped() {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         var random = new Random(seed);
         var ends = new HashMap<Status, Integer>();
         for (int i = 0; i < INSTANCES; i++) {

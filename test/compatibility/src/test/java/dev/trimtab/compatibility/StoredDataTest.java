@@ -15,6 +15,7 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.testing.Jars;
 import dev.trimtab.testing.OldCiphertext;
 import dev.trimtab.testing.Scale;
+import dev.trimtab.testing.Seed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data folders and backups that earlier releases wrote open whole. Each release was killed after its last change. */
@@ -62,7 +62,7 @@ class StoredDataTest {
     @Test
     void migrationThatIsKilledLosesNothing() throws Exception {
         Release.FORMAT_1.unpackStored(folder);
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         System.out.println("seed " + seed);
         var random = new Random(seed);
 
@@ -106,7 +106,7 @@ class StoredDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FORMAT_2")
+    @MethodSource("sinceFormat2")
     void folderOpens(Release release) throws IOException {
         release.unpackStored(folder);
 
@@ -120,7 +120,7 @@ class StoredDataTest {
 
     /** The member was killed while a commit waited for confirmation. */
     @ParameterizedTest
-    @EnumSource(from = "FORMAT_3")
+    @MethodSource("sinceFormat3")
     void folderOfAClusterMemberOpensAndItsPendingCommitIsUndone(Release release) throws IOException {
         release.unpackStored(folder);
 
@@ -139,7 +139,7 @@ class StoredDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "FORMAT_2")
+    @MethodSource("sinceFormat2")
     void backupIsRestored(Release release) throws IOException {
         release.unpackStored(folder);
 
@@ -182,6 +182,14 @@ class StoredDataTest {
                     .contains("150");
             assertThat(server.get("/api/v1/keys").path("warnings")).isEmpty();
         }
+    }
+
+    static Stream<Release> sinceFormat2() {
+        return Release.since(Release.FORMAT_2);
+    }
+
+    static Stream<Release> sinceFormat3() {
+        return Release.since(Release.FORMAT_3);
     }
 
     /** The usual run takes the first two. */

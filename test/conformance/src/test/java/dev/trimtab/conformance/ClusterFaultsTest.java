@@ -13,6 +13,7 @@ import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.testing.Scale;
+import dev.trimtab.testing.Seed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,7 @@ class ClusterFaultsTest {
             Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));
     private static final Duration LONGEST =
             Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
-    private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
+    private static final long SEED = Seed.VALUE;
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String SITE = "/site[site-id=berlin]";
 

@@ -12,6 +12,7 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.testing.Scale;
+import dev.trimtab.testing.Seed;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FaultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ROUNDS = Scale.of(1, 2);
-    private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
+    private static final long SEED = Seed.VALUE;
     private static final Duration SETTLED = Duration.ofSeconds(90);
     private static final List<String> SITES = List.of("berlin", "lyon");
 

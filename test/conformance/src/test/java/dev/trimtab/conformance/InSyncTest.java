@@ -22,6 +22,7 @@ import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
+import dev.trimtab.testing.Seed;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("integration")
 class InSyncTest {
-    private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
+    private static final long SEED = Seed.VALUE;
     private static final int ROUNDS = Scale.of(7, 35);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Path YANG = Program.HOME.resolve("test/conformance/src/test/resources/device.yang");

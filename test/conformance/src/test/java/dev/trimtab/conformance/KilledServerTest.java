@@ -14,6 +14,7 @@ import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Scale;
+import dev.trimtab.testing.Seed;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -49,7 +50,7 @@ class KilledServerTest {
     private static final String GROUP = "/site[site-id=here]/device-group[device-group-id=group-%d]/mbr";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
     private final long[] acknowledged = new long[CLIENTS];
     private final long[] attempted = new long[CLIENTS];

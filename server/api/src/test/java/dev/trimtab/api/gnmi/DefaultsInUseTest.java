@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonPrimitive;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
+import dev.trimtab.testing.Seed;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -159,7 +160,7 @@ class DefaultsInUseTest {
     @Test
     @DisplayName("YV-22, OCH-8: what a stream told adds up to what is there, defaults in use included")
     void streamAddsUpToTheTree() {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         var random = new Random(seed);
         var told = new Mirror();
         try (Stream stream = stream()) {

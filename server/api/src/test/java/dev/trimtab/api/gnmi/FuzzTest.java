@@ -10,6 +10,7 @@ import dev.trimtab.proto.gnmi.PathElem;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.testing.Seed;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,7 @@ class FuzzTest extends GnmiTest {
     private static final List<String> PIECES =
             List.of("*", "...", "", "/", ":", "demo:", "\u0000", "null", "{", "-1", "1e999", "[null]", "\"", "box");
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
 
     @Test

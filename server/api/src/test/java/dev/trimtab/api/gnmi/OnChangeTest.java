@@ -13,6 +13,7 @@ import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
 import dev.trimtab.proto.gnmi.SubscriptionMode;
+import dev.trimtab.testing.Seed;
 import io.grpc.Status.Code;
 import java.time.Clock;
 import java.time.Duration;
@@ -208,7 +209,7 @@ class OnChangeTest extends GnmiTest {
     @Test
     @DisplayName("SUB-22, OCH-8: what a stream told adds up to what is there, after random changes")
     void streamAddsUpToTheTree() {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         var random = new Random(seed);
         var told = new Mirror();
         try (Stream stream = stream("/")) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.testing.Seed;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instances;
@@ -64,7 +65,7 @@ final class DroppedEngineTest {
 
     @Test
     void everyInstanceEndsAsDefinedAndEachOfItsChangesIsMadeOnce() throws InterruptedException {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         var random = new Random(seed);
         var json = new ObjectMapper();
         server.put(

@@ -18,6 +18,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.tls.TestCertificate;
 import dev.trimtab.testing.Needs;
+import dev.trimtab.testing.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -86,7 +87,7 @@ class OpaServerTest {
 
     @Test
     void bothEnginesDecideThousandsOfQuestionsAlike() {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         var random = new Random(seed);
         var server = new OpaServer(new OpaSettings(url, TIMEOUT, TIMEOUT));
         WasmEngine process = WasmEngine.bundled();
