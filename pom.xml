@@ -89,6 +89,7 @@
     <atomix.version>3.1.12</atomix.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <chicory.version>1.7.5</chicory.version>
     <ecs-logging.version>1.7.0</ecs-logging.version>
     <fabric8.version>8.0.0</fabric8.version>
     <failsafe.version>3.3.2</failsafe.version>
@@ -114,7 +115,6 @@
     <oidc-sdk.version>11.39</oidc-sdk.version>
     <pcollections.version>4.0.2</pcollections.version>
     <opa-client.version>0.4.4</opa-client.version>
-    <opa-wasm.version>1.0.4</opa-wasm.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
@@ -149,6 +149,8 @@
     <atomix.opens>java.base/java.util java.base/java.util.concurrent.atomic</atomix.opens>
     <!-- For ./mvnw test. ./trimtab test starts the JVMs itself; see test/runner/modules.sh. -->
     <surefire.extraArgs/>
+    <!-- With a commit, Spotless reads only the files that differ from it. -->
+    <format.since>NONE</format.since>
   </properties>
 
   <dependencyManagement>
@@ -652,9 +654,9 @@
         <version>${failsafe.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.styra.opa</groupId>
-        <artifactId>opa-java-wasm</artifactId>
-        <version>${opa-wasm.version}</version>
+        <groupId>com.dylibso.chicory</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${chicory.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nulab-inc</groupId>
@@ -867,6 +869,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <!-- With maven.test.skip the test jars are empty. Maven would not build a module whose test dependencies are missing. -->
+            <skip>false</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -925,6 +931,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
           <configuration>
+            <ratchetFrom>${format.since}</ratchetFrom>
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>

@@ -30,8 +30,8 @@
       <artifactId>failsafe</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.styra.opa</groupId>
-      <artifactId>opa-java-wasm</artifactId>
+      <groupId>com.dylibso.chicory</groupId>
+      <artifactId>runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>com.nulab-inc</groupId>
@@ -82,6 +82,38 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Compiles the policy's WebAssembly into classes, so that no start has to. -->
+        <groupId>com.dylibso.chicory</groupId>
+        <artifactId>chicory-compiler-maven-plugin</artifactId>
+        <version>${chicory.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <wasmFile>src/main/resources/policy/authz.wasm</wasmFile>
+              <name>opa.trimtab.Authz</name>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- Chicory also writes a source file at every build, which would have this module and its dependents compiled anew. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.basedir}/src/main/java</compileSourceRoot>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Its fixtures serve the tests of other modules too. -->
         <groupId>org.apache.maven.plugins</groupId>

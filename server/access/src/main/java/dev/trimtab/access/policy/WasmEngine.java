@@ -5,12 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.styra.opa.wasm.OpaPolicy;
 import dev.trimtab.core.authz.PolicyDecision;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the compiled policy in this process.
  *
- * <p>An instance of the module serves one thread at a time. There is one, behind a lock, rather than a pool: decisions are kept by the caller,
- * while each further instance is compiled anew, which takes 150 to 300 ms. After a failure its memory cannot be trusted, so that the next
- * evaluation gets a new one.
+ * <p>An instance of the module serves one thread at a time. There is one, behind a lock, because the caller caches the decisions.
+ * After a failure its memory cannot be trusted, so the next evaluation gets a new one.
  */
 final class WasmEngine implements PolicyEngine {
-    private static final String ENTRYPOINT = "trimtab/authz/decision";
     /** Characters of all answers that are kept: one that names thousands of targets is large. */
     private static final int ANSWERS_MAX = 1 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Supplier<WasmEngine> BUNDLED = Suppliers.memoize(
-            () -> new WasmEngine(resource("authz.wasm"), new String(resource("data.json"), StandardCharsets.UTF_8)));
+    private static final Supplier<WasmEngine> BUNDLED = Suppliers.memoize(WasmEngine::new);
 
-    private final byte[] module;
-    private final String data;
     /** Caches parsed answers by their text. People mostly have the same one for every target, and it is read once. */
     private final Cache<String, PolicyDecision> decisions = CacheBuilder.newBuilder()
             .concurrencyLevel(1) // or each segment gets a part of the weight
@@ -41,28 +31,13 @@ final class WasmEngine implements PolicyEngine {
             .build();
 
     private final ReentrantLock lock = new ReentrantLock();
-    private @Nullable OpaPolicy instance;
+    private @Nullable WasmPolicy instance = new WasmPolicy();
 
-    private WasmEngine(byte[] module, String data) {
-        this.module = module;
-        this.data = data;
-        this.instance = instantiate();
-    }
+    private WasmEngine() {}
 
     /** The policy with the roles that every server has. An answer depends on the question alone, so the servers of one JVM share it. */
     static WasmEngine bundled() {
         return BUNDLED.get();
-    }
-
-    private static byte[] resource(String name) {
-        try (InputStream in = WasmEngine.class.getResourceAsStream("/policy/" + name)) {
-            if (in == null) {
-                throw new IllegalStateException("the server was built without its policy: no resource policy/" + name);
-            }
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override
@@ -88,7 +63,7 @@ final class WasmEngine implements PolicyEngine {
     private String evaluate(String question) {
         lock.lock();
         try {
-            OpaPolicy policy = instance == null ? instantiate() : instance;
+            WasmPolicy policy = instance == null ? new WasmPolicy() : instance;
             instance = null;
             String answer = policy.evaluate(question);
             instance = policy;
@@ -96,9 +71,5 @@ final class WasmEngine implements PolicyEngine {
         } finally {
             lock.unlock();
         }
-    }
-
-    private OpaPolicy instantiate() {
-        return OpaPolicy.builder().withPolicy(module).build().data(data).entrypoint(ENTRYPOINT);
     }
 }
