@@ -33,8 +33,6 @@ public final class FirstAccounts {
 
     /** What the operator must be told at each start about how passwords are kept. */
     public static Optional<String> warning() {
-        return Optional.of("warning: new passwords get weak hashes; the property " + PasswordHash.WEAK_FOR_TESTS
-                        + " is only for tests")
-                .filter(_ -> Boolean.getBoolean(PasswordHash.WEAK_FOR_TESTS));
+        return WeakHashes.warning();
     }
 }

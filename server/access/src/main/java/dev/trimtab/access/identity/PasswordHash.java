@@ -15,9 +15,6 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * Cheat Sheet names first. One check takes 19 MiB of memory and some 20 to 50 ms.
  */
 final class PasswordHash {
-    /** The system property with which new hashes take the least memory that Argon2 allows. */
-    static final String WEAK_FOR_TESTS = "trimtab.test.weak-password-hashes";
-
     private static final int MEMORY_KIB = 19_456;
     private static final int ITERATIONS = 2;
     private static final int LANES = 1;
@@ -75,7 +72,7 @@ final class PasswordHash {
     }
 
     private static int newMemoryKib() {
-        return Boolean.getBoolean(WEAK_FOR_TESTS) ? 8 * LANES : MEMORY_KIB;
+        return WeakHashes.areOn() ? 8 * LANES : MEMORY_KIB;
     }
 
     static PasswordHash of(String password, SecureRandom random) {

@@ -1,20 +1,20 @@
 package dev.trimtab.access.identity;
 
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Lets a test class hash passwords as a real server does. */
-final class FullStrengthHashes implements BeforeAllCallback, AfterAllCallback {
-    private final boolean wasWeak = Boolean.getBoolean(PasswordHash.WEAK_FOR_TESTS);
+/** Lets a test hash passwords as a real server does. */
+final class FullStrengthHashes implements BeforeEachCallback, AfterEachCallback {
+    private final boolean wasWeak = Boolean.getBoolean(WeakHashes.PROPERTY);
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-        System.clearProperty(PasswordHash.WEAK_FOR_TESTS);
+    public void beforeEach(ExtensionContext context) {
+        System.clearProperty(WeakHashes.PROPERTY);
     }
 
     @Override
-    public void afterAll(ExtensionContext context) {
-        System.setProperty(PasswordHash.WEAK_FOR_TESTS, String.valueOf(wasWeak));
+    public void afterEach(ExtensionContext context) {
+        System.setProperty(WeakHashes.PROPERTY, String.valueOf(wasWeak));
     }
 }

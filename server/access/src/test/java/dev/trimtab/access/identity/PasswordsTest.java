@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@ExtendWith(FullStrengthHashes.class)
 class PasswordsTest {
     private KnownUsers users;
 
@@ -36,6 +35,7 @@ class PasswordsTest {
     }
 
     @Test
+    @ExtendWith(FullStrengthHashes.class)
     void unknownUserCostsAsMuchTimeAsAWrongPassword() {
         users.add("olga", "operator");
         for (int i = 0; i < 3; i++) {
@@ -63,6 +63,7 @@ class PasswordsTest {
     }
 
     @Test
+    @ExtendWith(FullStrengthHashes.class)
     void checkedPasswordIsRecognisedForAMinute() {
         Principal first = users.verify("admin", users.adminPassword);
         long start = System.nanoTime();
@@ -147,6 +148,7 @@ class PasswordsTest {
     }
 
     @Test
+    @ExtendWith(FullStrengthHashes.class)
     void clientsThatStartTogetherAreCheckedOnceAndNotThrottled() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Callable<Principal> call = () -> users.verify("admin", users.adminPassword);
