@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.util.stream.Stream;
 import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.util.security.SecurityUtils;
 import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
@@ -20,6 +21,10 @@ final class SshLogin implements AutoCloseable {
     private static final String KEY = "ssh-privatekey";
     private static final String HOSTS = "known_hosts";
 
+    private static final String CONFIG = "config";
+    /** The library's first choice, sntrup761, costs up to a second for each session. */
+    private static final String PREFERENCES = "KexAlgorithms ^mlkem768x25519-sha256,curve25519-sha256\n";
+
     private final Path folder;
     private final SshdSessionFactory sessions;
 
@@ -29,6 +34,7 @@ final class SshLogin implements AutoCloseable {
         this.folder = Files.createTempDirectory("trimtab-ssh-");
         try {
             Files.write(folder.resolve(HOSTS), hosts);
+            Files.writeString(folder.resolve(CONFIG), PREFERENCES);
         } catch (IOException e) {
             delete();
             throw e;
@@ -36,7 +42,6 @@ final class SshLogin implements AutoCloseable {
         this.sessions = new SshdSessionFactoryBuilder()
                 .setHomeDirectory(folder.toFile())
                 .setSshDirectory(folder.toFile())
-                .setConfigStoreFactory((_, _, _) -> null)
                 .setConnectorFactory(null)
                 .setPreferredAuthentications("publickey")
                 .setDefaultKeysProvider(_ -> keys)
@@ -67,6 +72,8 @@ final class SshLogin implements AutoCloseable {
     }
 
     private void delete() {
-        var _ = folder.resolve(HOSTS).toFile().delete() && folder.toFile().delete();
+        Stream.of(folder.resolve(HOSTS), folder.resolve(CONFIG), folder).forEach(file -> {
+            var _ = file.toFile().delete();
+        });
     }
 }

@@ -192,6 +192,7 @@ class GitClientTest {
         write(client);
 
         assertThat(origin.files()).containsOnlyKeys("a.txt");
+        assertThat(servers.keyExchange).isEqualTo("mlkem768x25519-sha256");
     }
 
     @ParameterizedTest

@@ -23,6 +23,7 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.kex.KexProposalOption;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.command.AbstractCommandSupport;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves a repository on loopback over smart HTTP, HTTPS and SSH. */
 final class GitServers implements AutoCloseable {
+    /** That of the last login over SSH. */
+    volatile String keyExchange = "";
+
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     private final Repository repository;
@@ -139,7 +143,10 @@ final class GitServers implements AutoCloseable {
         SshServer server = SshServer.setUpDefaultServer();
         server.setHost("127.0.0.1");
         server.setKeyPairProvider(KeyPairProvider.wrap(host));
-        server.setPublickeyAuthenticator((_, key, _) -> KeyUtils.compareKeys(key, user));
+        server.setPublickeyAuthenticator((_, key, session) -> {
+            keyExchange = session.getNegotiatedKexParameter(KexProposalOption.ALGORITHMS);
+            return KeyUtils.compareKeys(key, user);
+        });
         server.setCommandFactory((_, command) -> new AbstractCommandSupport(command, null) {
             @Override
             public void run() {

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.sshd.client.ClientBuilder;
@@ -29,6 +30,9 @@ import org.apache.sshd.core.CoreModuleProperties;
 final class SshClients {
     private static final String KEY = "ssh-privatekey";
 
+    /** It costs up to a second for each session, so it is the last choice. ML-KEM is then the first, and curve25519 follows. */
+    private static final String SLOW_KEY_EXCHANGE = "sntrup761";
+
     /** A connection keeps a buffer of up to this size. */
     private static final long WINDOW_BYTES = 64 << 10;
 
@@ -39,6 +43,9 @@ final class SshClients {
         SshClient client = SshClient.setUpDefaultClient();
         client.setSignatureFactories(client.getSignatureFactories().stream()
                 .filter(algorithm -> !algorithm.getName().contains("-cert-"))
+                .toList());
+        client.setKeyExchangeFactories(client.getKeyExchangeFactories().stream()
+                .sorted(Comparator.comparing(exchange -> exchange.getName().startsWith(SLOW_KEY_EXCHANGE)))
                 .toList());
         client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
