@@ -269,6 +269,11 @@ class SecretsTest {
         assertThat(ok("olga", "GET", path + "/review", "").body().path("edits")).isEmpty();
     }
 
+    /** The digits of a timestamp can spell the PIN. */
+    private static String withoutTimes(String notifications) {
+        return notifications.replaceAll("timestamp: \\d+", "");
+    }
+
     private static gNMIGrpc.gNMIBlockingStub gnmi(String user) {
         return gNMIGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(OpenStream.authorization(user)));
@@ -289,17 +294,17 @@ class SecretsTest {
                 .addPath(path("/door[name=front]"))
                 .addPath(path("/door[name=front]/pin"))
                 .setEncoding(encoding);
-        assertThat(gnmi("olga").get(get.build()).toString())
+        assertThat(withoutTimes(gnmi("olga").get(get.build()).toString()))
                 .contains("(secret)")
                 .doesNotContain(VALUES);
         assertThat(gnmi("admin").get(get.build()).toString()).contains("swordfish");
 
         OpenStream stream = OpenStream.open(channel, "olga", "house", encoding, "/door");
-        assertThat(stream.present()).contains("(secret)").doesNotContain(VALUES);
+        assertThat(withoutTimes(stream.present())).contains("(secret)").doesNotContain(VALUES);
 
         ok("admin", "PATCH", FRONT, "{'code': 'barracuda', 'spare': ['tuna']}");
 
-        assertThat(stream.next()).contains("code", "(secret)").doesNotContain(VALUES);
+        assertThat(withoutTimes(stream.next())).contains("code", "(secret)").doesNotContain(VALUES);
     }
 
     @Test

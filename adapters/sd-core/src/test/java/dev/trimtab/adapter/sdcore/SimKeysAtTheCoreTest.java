@@ -125,11 +125,11 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         watch();
         await().until(() -> context.storage().read("client/").toString().contains("\"margins\":80"));
         core.failWritesAfter(0, 503);
+        statuses.clear();
 
         core.restartEmpty();
 
         await().until(() -> status().contains("answered 503"));
-        statuses.clear();
         core.behave();
         await().until(() -> status().equals("in-sync"));
         assertThat(sqn()).isBetween(0x500001 + KeyRecords.MARGIN, 0x500001 + 2 * KeyRecords.MARGIN);
