@@ -14,6 +14,6 @@ final class SimulatedNetBoxAdapterTest extends NetBoxAdapterContract {
 
     @Override
     int rounds() {
-        return Scale.of(2, 10);
+        return Scale.of(1, 10);
     }
 }

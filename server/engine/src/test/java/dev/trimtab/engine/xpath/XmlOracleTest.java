@@ -2,6 +2,7 @@ package dev.trimtab.engine.xpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.testing.Scale;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What XPath 1.0 says without YANG: every value is the one that the JDK's evaluator gives on the same tree as XML. */
 class XmlOracleTest {
-    private static final int EXPRESSIONS = 4000;
+    private static final int EXPRESSIONS = Scale.of(800, 4000);
     private static final Document DOCUMENT = Document.of("""
             container c {
               leaf n { type uint8; } leaf s { type string; } leaf e { type string; }
