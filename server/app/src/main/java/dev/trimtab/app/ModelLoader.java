@@ -3,7 +3,6 @@ package dev.trimtab.app;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
@@ -23,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Loads the models that are part of the program, side by side: the server's own, and those of its plugins. */
+/** Loads the models that are part of the program, side by side: the server's own, and those of its plugins. See {@link IncludedModels}. */
 final class ModelLoader implements AutoCloseable {
     /** The program's models never change, so the servers of one JVM share them. */
     private static final Map<ModelId, CompletableFuture<ServedModel>> LOADED = new ConcurrentHashMap<>();
@@ -41,11 +40,12 @@ final class ModelLoader implements AutoCloseable {
     /** @throws StartException naming the model, the file, the line and the reason, when one cannot be loaded */
     Models load() {
         try {
-            CompletableFuture<ServedModel> system = served(SystemModel.ID, SystemModel::load);
+            CompletableFuture<ServedModel> system = served(SystemModel.ID, () -> ServedModel.of(SystemModel.load()));
+            IncludedModels included = IncludedModels.recorded();
             List<CompletableFuture<ServedModel>> others = plugins.channels().stream()
                     .map(channel -> CompletableFuture.supplyAsync(
                                     () -> describe(channel).model())
-                            .thenCompose(model -> served(model.id(), () -> LoadedModel.load(model))))
+                            .thenCompose(model -> served(model.id(), () -> included.serve(model))))
                     .toList();
             return new Models(
                     system.join(), others.stream().map(CompletableFuture::join).toList());
@@ -76,8 +76,8 @@ final class ModelLoader implements AutoCloseable {
         return PluginClient.DEFAULT.describe(channel);
     }
 
-    private static CompletableFuture<ServedModel> served(ModelId id, Supplier<LoadedModel> loader) {
-        return LOADED.computeIfAbsent(id, _ -> CompletableFuture.supplyAsync(() -> ServedModel.of(loader.get())));
+    private static CompletableFuture<ServedModel> served(ModelId id, Supplier<ServedModel> loader) {
+        return LOADED.computeIfAbsent(id, _ -> CompletableFuture.supplyAsync(loader));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -164,7 +165,7 @@ final class NetconfResource {
         var target = new TargetId("device-" + UUID.randomUUID());
         ModelId model = kernel.models().all().stream()
                 .filter(one -> !one.equals(kernel.models().system()))
-                .map(one -> one.model().id())
+                .map(ServedModel::id)
                 .filter(kernel.models()::isBuiltIn)
                 .min(Comparator.comparing(ModelId::toString))
                 .orElseThrow();

@@ -66,7 +66,7 @@ public final class ServiceTestMain {
         }
         try (var program = new ModelLoader()) {
             Models included = program.load();
-            included.all().forEach(model -> served.putIfAbsent(model.model().id(), model));
+            included.all().forEach(model -> served.putIfAbsent(model.id(), model));
             served.remove(SystemModel.ID);
             var models = new Models(included.system(), List.copyOf(served.values()));
             try (var plugins = new ModelPlugins(models, PluginBounds.DEFAULT, null)) {

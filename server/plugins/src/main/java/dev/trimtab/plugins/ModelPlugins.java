@@ -7,6 +7,7 @@ import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.PluginSettings;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.pluginhost.PluginDescription;
@@ -55,7 +56,7 @@ public final class ModelPlugins implements Plugins, AutoCloseable {
             this.report = modelReport;
         }
         models.onChange(this::follow);
-        models.all().forEach(served -> follow(served.model().id()));
+        models.all().forEach(served -> follow(served.id()));
     }
 
     @Override
@@ -100,8 +101,7 @@ public final class ModelPlugins implements Plugins, AutoCloseable {
         if (shown == null) {
             return;
         }
-        Optional<ModelDescription> served =
-                models.find(id).map(model -> model.model().description());
+        Optional<ModelDescription> served = models.find(id).map(ServedModel::description);
         PluginSettings settings = models.settings(id).map(ModelSettings::plugin).orElseGet(PluginSettings.None::new);
         Bound present = bound.get(id);
         if (present != null

@@ -14,7 +14,6 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.catalog.ModelOperations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -163,9 +162,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
     public void listModels(ListModelsRequest request, StreamObserver<ListModelsResponse> answer) {
         UnaryCalls.answer(answer, () -> {
             var response = ListModelsResponse.newBuilder();
-            kernel.models().all().stream()
-                    .map(ServedModel::model)
-                    .forEach(model -> response.addModels(ModelMessages.model(model)));
+            kernel.models().all().forEach(model -> response.addModels(ModelMessages.model(model)));
             return response.build();
         });
     }

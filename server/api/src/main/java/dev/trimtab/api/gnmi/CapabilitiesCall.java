@@ -20,7 +20,7 @@ final class CapabilitiesCall {
     CapabilityResponse answer(CapabilityRequest request) {
         Extensions.checkCapabilities(request.getExtensionList());
         Set<ModelData> modules = new LinkedHashSet<>();
-        models.all().forEach(served -> served.model().modules().forEach(module -> modules.add(data(module))));
+        models.all().forEach(served -> served.outline().modules().forEach(module -> modules.add(data(module))));
         return CapabilityResponse.newBuilder()
                 .addAllSupportedModels(modules)
                 .addAllSupportedEncodings(ValueEncoding.SUPPORTED)

@@ -4,7 +4,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -27,12 +27,13 @@ import java.util.stream.Collectors;
 final class ModelMessages {
     private ModelMessages() {}
 
-    static Model model(LoadedModel model) {
+    static Model model(ServedModel model) {
         var message = Model.newBuilder()
                 .setName(model.id().name())
                 .setVersion(model.id().version())
-                .setTitle(model.title());
-        model.modules()
+                .setTitle(model.description().title());
+        model.outline()
+                .modules()
                 .forEach(module -> message.addModules(
                         Module.newBuilder().setName(module.name()).setRevision(module.revision())));
         return message.build();

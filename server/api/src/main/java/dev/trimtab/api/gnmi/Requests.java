@@ -29,7 +29,7 @@ final class Requests {
         return new RequestPaths(
                 prefix,
                 name -> models.all().stream()
-                        .flatMap(served -> served.model().modules().stream())
+                        .flatMap(served -> served.outline().modules().stream())
                         .anyMatch(module -> module.name().equals(name)));
     }
 

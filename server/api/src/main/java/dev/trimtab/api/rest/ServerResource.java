@@ -19,6 +19,7 @@ import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.store.version.Versions;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +66,7 @@ record ServerResource(
     }
 
     VersionsDto version() {
-        Versions all = Versions.with(each(models.all(), served -> served.model().id()), adapters);
+        Versions all = Versions.with(each(models.all(), ServedModel::id), adapters);
         return new VersionsDto(all.server(), all.dataFormat(), parts(all.models()), parts(all.adapters()));
     }
 

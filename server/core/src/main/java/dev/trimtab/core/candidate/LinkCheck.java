@@ -175,6 +175,9 @@ final class LinkCheck {
     private void checkReferrers(TargetId target, String model, List<Path> places, List<ServedModel> models) {
         Map<ModelId, List<Path>> concerned = new HashMap<>();
         for (ServedModel served : models) {
+            if (!served.outline().referredModels().contains(model)) {
+                continue;
+            }
             List<Path> named = places.stream()
                     .filter(place -> served.validator().links().canReferTo(model, place))
                     .toList();

@@ -85,7 +85,7 @@ record MigrationPath(List<Leg> legs) {
     }
 
     private static ModelId id(ServedModel served) {
-        return served.model().id();
+        return served.id();
     }
 
     /** The models on the way, both ends included. */

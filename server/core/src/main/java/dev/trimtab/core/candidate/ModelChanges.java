@@ -117,8 +117,8 @@ public final class ModelChanges {
         LoadedModel model = served.model();
         var marking = new Marking(model, models.secrets(model.id()), before, model.secretsOf(settings.secrets()));
         marking.violations(models.all().stream()
-                        .map(ServedModel::model)
                         .filter(other -> other.id().name().equals(model.id().name()))
+                        .map(ServedModel::model)
                         .toList())
                 .forEach(violations::add);
         marking.notices().forEach(notices::add);
@@ -131,7 +131,7 @@ public final class ModelChanges {
 
     /** A mistyped name would waive nothing. A new version only gets a warning: it inherits waivers of rules that it may have mended. */
     private void checkWaivers(ServedModel served, Set<String> waived) {
-        ModelId id = served.model().id();
+        ModelId id = served.id();
         Optional<Set<String>> present =
                 models.settings(id).map(settings -> settings.waivers().keySet());
         for (String rule : new TreeSet<>(Sets.difference(waived, present.orElse(Set.of())))) {
@@ -225,7 +225,7 @@ public final class ModelChanges {
 
     /** All models that will be served once the candidate is committed. */
     List<ServedModel> all() {
-        return Stream.concat(models.all().stream().map(served -> served.model().id()), changed.keySet().stream())
+        return Stream.concat(models.all().stream().map(ServedModel::id), changed.keySet().stream())
                 .distinct()
                 .flatMap(id -> find(id).stream())
                 .toList();

@@ -57,7 +57,7 @@ public final class OtherVersion {
     }
 
     public ModelId id() {
-        return other.model().id();
+        return other.id();
     }
 
     /**
@@ -95,7 +95,7 @@ public final class OtherVersion {
                         Objects.requireNonNull(note.from()),
                         "version",
                         note.before(),
-                        "the target has the model " + own.model().id() + ", which cannot hold this: " + note.reason(),
+                        "the target has the model " + own.id() + ", which cannot hold this: " + note.reason(),
                         null))
                 .limit(Validator.VIOLATIONS_MAX)
                 .toList();

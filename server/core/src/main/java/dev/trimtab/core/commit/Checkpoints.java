@@ -13,6 +13,7 @@ import dev.trimtab.core.log.checkpoint.CheckpointFolder;
 import dev.trimtab.core.log.checkpoint.SavedTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -161,8 +162,7 @@ final class Checkpoints {
                 trees.removed(),
                 keys.all(),
                 triedErasure);
-        Set<ModelId> served =
-                models.all().stream().map(model -> model.model().id()).collect(Collectors.toUnmodifiableSet());
+        Set<ModelId> served = models.all().stream().map(ServedModel::id).collect(Collectors.toUnmodifiableSet());
         var done = new CompletableFuture<Void>();
         try {
             Thread.ofPlatform().name("trimtab-checkpoint").daemon().start(() -> {

@@ -3,7 +3,6 @@ package dev.trimtab.core.feed;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.schema.ModuleInfo;
 import dev.trimtab.engine.tree.Edit;
@@ -67,12 +66,14 @@ public final class ModelReport {
         models.findLoaded(id)
                 .ifPresent(served -> targets.report(
                         TargetId.SYSTEM,
-                        List.of(new Edit.Put(list, json(out -> writeSecrets(out, served.model())), null)),
+                        List.of(new Edit.Put(list, json(out -> writeSecrets(out, served)), null)),
                         clock.instant()));
     }
 
-    private static void writeSecrets(JsonGenerator out, LoadedModel model) throws IOException {
-        String[] leaves = model.root().marks().beyond(MarkedSecrets.NONE).toArray(String[]::new);
+    /** Settings mark only a model that is loaded. */
+    private static void writeSecrets(JsonGenerator out, ServedModel served) throws IOException {
+        MarkedSecrets marks = served.isLoaded() ? served.model().root().marks() : MarkedSecrets.NONE;
+        String[] leaves = marks.beyond(MarkedSecrets.NONE).toArray(String[]::new);
         out.writeArray(leaves, 0, Math.min(leaves.length, SECRETS_MAX));
     }
 
@@ -97,11 +98,10 @@ public final class ModelReport {
     }
 
     private String state(ServedModel served, PluginStatus status, String error) {
-        LoadedModel model = served.model();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return json(out -> {
             out.writeStartObject();
-            out.writeStringField(MODULE + "origin", models.settings(model.id()).isPresent() ? "added" : "built-in");
+            out.writeStringField(MODULE + "origin", models.settings(served.id()).isPresent() ? "added" : "built-in");
             out.writeStringField(MODULE + "plugin", status.name().toLowerCase(Locale.ROOT));
             out.writeStringField(MODULE + "since", now.toString());
             if (!error.isEmpty()) {
@@ -113,9 +113,9 @@ public final class ModelReport {
             }
             out.writeEndArray();
             out.writeFieldName(MODULE + "secret");
-            writeSecrets(out, model);
+            writeSecrets(out, served);
             out.writeArrayFieldStart(MODULE + "module");
-            for (ModuleInfo module : model.modules()) {
+            for (ModuleInfo module : served.outline().modules()) {
                 write(out, module);
             }
             out.writeEndArray();

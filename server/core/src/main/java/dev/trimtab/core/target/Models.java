@@ -58,10 +58,10 @@ public final class Models {
         this.background = background;
         this.system = system;
         Map<ModelId, Entry> all = new TreeMap<>(ORDER);
-        all.put(system.model().id(), new Entry(system, Optional.empty()));
+        all.put(system.id(), new Entry(system, Optional.empty()));
         for (ServedModel other : others) {
-            if (all.put(other.model().id(), new Entry(other, Optional.empty())) != null) {
-                throw new IllegalArgumentException("model " + other.model().id() + " is brought by two plugins");
+            if (all.put(other.id(), new Entry(other, Optional.empty())) != null) {
+                throw new IllegalArgumentException("model " + other.id() + " is brought by two plugins");
             }
         }
         builtIn = Collections.unmodifiableMap(all);
@@ -171,7 +171,7 @@ public final class Models {
     /** Serves a model that has an entry, or notes the entry's new settings. */
     public void add(ServedModel served, ModelSettings settings) {
         served.model().mark(settings.secrets());
-        put(served.model().id(), new Entry(served, Optional.of(settings)));
+        put(served.id(), new Entry(served, Optional.of(settings)));
     }
 
     /** What a model's settings say of secrets. For a new model that is what its newest version says, and the defaults. */

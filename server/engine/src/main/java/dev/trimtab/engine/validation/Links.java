@@ -22,6 +22,10 @@ public final class Links {
         this.rules = List.copyOf(rules);
     }
 
+    List<String> referredModels() {
+        return rules.stream().map(LinkRule::model).distinct().sorted().toList();
+    }
+
     /** Whether a leaf can refer to an entry at or below a place in a target of the model with this name. */
     public boolean canReferTo(String model, Path place) {
         for (LinkRule rule : rules) {

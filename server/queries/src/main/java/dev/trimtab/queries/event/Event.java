@@ -3,8 +3,8 @@ package dev.trimtab.queries.event;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSet;
@@ -42,7 +42,7 @@ public sealed interface Event {
     record Reported(TargetId target, Instant time, List<Edit> edits, boolean more) implements Event {}
 
     /** A model is new, or its state has changed; {@code state} as above, of {@code /system/models/model/state}. */
-    record ModelChanged(LoadedModel model, Optional<String> state) implements Event {}
+    record ModelChanged(ModelDescription model, Optional<String> state) implements Event {}
 
     /** A model is no longer served. */
     record ModelGone(ModelId model) implements Event {}

@@ -10,7 +10,6 @@ import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
@@ -56,7 +55,7 @@ final class Status {
         entries(TARGETS).forEach(entry -> allTargets.add(name(entry)));
         allTargets.forEach(target -> look(target, events));
         Set<ModelId> allModels = new LinkedHashSet<>();
-        sources.models().all().forEach(served -> allModels.add(served.model().id()));
+        sources.models().all().forEach(served -> allModels.add(served.id()));
         allModels.addAll(models.keySet());
         allModels.forEach(model -> look(model, events));
     }
@@ -105,7 +104,7 @@ final class Status {
         }
         TargetSnapshot snapshot = seen.get().view().snapshot();
         Optional<String> state = sources.reads().observed(principal, TargetOperations.path(target));
-        String now = told(snapshot.model(), state);
+        String now = told(snapshot.model().id(), state);
         if (!now.equals(targets.put(target, now))) {
             events.add(new Event.TargetChanged(snapshot, state));
         }
@@ -128,7 +127,7 @@ final class Status {
     }
 
     private void look(ModelId id, List<Event> events) {
-        Optional<LoadedModel> model = sources.models().findLoaded(id).map(ServedModel::model);
+        Optional<ServedModel> model = sources.models().findLoaded(id);
         if (model.isEmpty()) {
             if (models.remove(id) != null) {
                 events.add(new Event.ModelGone(id));
@@ -136,15 +135,15 @@ final class Status {
             return;
         }
         Optional<String> state = sources.reads().observed(principal, ModelOperations.path(id));
-        String now = told(model.get(), state);
+        String now = told(id, state);
         if (!now.equals(models.put(id, now))) {
-            events.add(new Event.ModelChanged(model.get(), state));
+            events.add(new Event.ModelChanged(model.get().description(), state));
         }
     }
 
     /** Kept once for all readers. */
-    private String told(LoadedModel model, Optional<String> state) {
-        return sources.texts().intern(model.id() + state.orElse(""));
+    private String told(ModelId model, Optional<String> state) {
+        return sources.texts().intern(model + state.orElse(""));
     }
 
     /** Whether a target is being added or removed, so that the reader should poll again soon. */

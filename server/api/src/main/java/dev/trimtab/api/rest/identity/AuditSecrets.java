@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -21,6 +22,7 @@ record AuditSecrets(List<SchemaNode> roots) {
 
     static AuditSecrets of(Models models) {
         return new AuditSecrets(models.all().stream()
+                .filter(ServedModel::isLoaded) // settings mark no other
                 .map(served -> served.model().root())
                 .filter(SchemaNode::hasMarks)
                 .toList());

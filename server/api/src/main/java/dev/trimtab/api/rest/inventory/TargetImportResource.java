@@ -16,6 +16,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.type.InvalidValueException;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
                 query.truth("skip-without-address", false),
                 query.truth("update", false));
         var inventory = new Inventory(
-                kernel.models().all().stream().map(one -> one.model().id()).toList(),
+                kernel.models().all().stream().map(ServedModel::id).toList(),
                 leaf -> system.find(leaf, Content.CONFIG, false).stream()
                         .map(match -> match.node().body().toString())
                         .toList());

@@ -74,9 +74,8 @@ public record ApiDocuments(Models models, CommonApi common) {
 
     private Optional<ApiPart> part(String url) {
         return models.all().stream()
-                .map(ServedModel::model)
-                .filter(model -> url.startsWith(base(model.id())))
-                .flatMap(model -> ApiPart.of(model).stream())
+                .filter(served -> url.startsWith(base(served.id())))
+                .flatMap(served -> ApiPart.of(served.model()).stream())
                 .filter(part -> url(part).equals(url))
                 .reduce((_, newer) -> newer);
     }

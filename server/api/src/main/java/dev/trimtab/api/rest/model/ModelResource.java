@@ -34,7 +34,7 @@ public record ModelResource(Models models, ReadService reads, Hints hints) {
 
     public ModelListDto list(Call<?> call) {
         return new ModelListDto(
-                each(models.all(), served -> dto(served.model(), call.principal())),
+                each(models.all(), served -> dto(served, call.principal())),
                 nullIfEmpty(models.loading().stream()
                         .map(ModelId::toString)
                         .sorted()
@@ -42,27 +42,27 @@ public record ModelResource(Models models, ReadService reads, Hints hints) {
     }
 
     public ModelDto get(Call<?> call) {
-        return dto(model(call), call.principal());
+        return dto(served(call), call.principal());
     }
 
     /** With the state of the model's code, where the caller may see that. */
-    private ModelDto dto(LoadedModel model, Principal principal) {
+    private ModelDto dto(ServedModel model, Principal principal) {
         ModelId id = model.id();
         List<ModelModuleDto> modules = each(
-                model.modules(),
+                model.outline().modules(),
                 one -> new ModelModuleDto(
                         one.name(),
                         one.revision(),
                         one.namespace(),
                         ModelsApi.GET_YANG.url(id.name(), id.version(), one.name())));
         JsonNode state = raw(reads.observed(principal, ModelOperations.path(id)).orElse(null));
-        return new ModelDto(id.name(), id.version(), model.title(), ApiDocuments.url(id), modules, state);
+        return new ModelDto(id.name(), id.version(), model.description().title(), ApiDocuments.url(id), modules, state);
     }
 
     /** The JSON schema of the node that {@code path} names, for programs that draw forms; without a path that of the root. */
     public JsonNode schema(Call<?> call) {
         Path path = call.query().pathOrRoot("path");
-        LoadedModel model = model(call);
+        LoadedModel model = served(call).model();
         ObjectNode schema = SchemaAction.at(model.root(), path)
                 .map(action -> FormSchema.whole(model, action.input()))
                 .orElseGet(() -> FormSchema.of(model, PathResolver.schemaNode(model, path)));
@@ -74,14 +74,14 @@ public record ModelResource(Models models, ReadService reads, Hints hints) {
     /** Finds nodes by the words in their paths. */
     public FoundNodesDto nodes(Call<?> call) {
         var search = NodeSearch.of(call.query());
-        LoadedModel model = model(call);
+        LoadedModel model = served(call).model();
         return search.in(model, hints.of(model));
     }
 
     /** The text of one module or submodule, named with or without its revision. */
     public void yang(Call<?> call) {
         String name = call.param("module");
-        String text = model(call).description().sources().stream()
+        String text = served(call).description().sources().stream()
                 .filter(source -> isCalled(source, name))
                 .map(YangSource::text)
                 .findFirst()
@@ -94,14 +94,13 @@ public record ModelResource(Models models, ReadService reads, Hints hints) {
         return file.equals(name + ".yang") || file.startsWith(name + "@");
     }
 
-    private LoadedModel model(Call<?> call) {
+    private ServedModel served(Call<?> call) {
         String name = call.param("model");
         String version = call.param("version");
         Stream<ServedModel> loading = models.loading().stream()
                 .filter(id -> id.name().equals(name) && id.version().equals(version))
                 .map(models::require);
         return Stream.concat(loading, models.all().stream())
-                .map(ServedModel::model)
                 .filter(model ->
                         model.id().name().equals(name) && model.id().version().equals(version))
                 .findFirst()

@@ -67,11 +67,8 @@ public final class OtherVersions {
     private Optional<OtherVersion> find(VisibleTarget target, Predicate<ModelId> wanted) {
         ServedModel own = target.view().snapshot().served();
         return models.all().stream()
-                .filter(other ->
-                        other.model().id().name().equals(own.model().id().name())
-                                && wanted.test(other.model().id()))
-                .sorted(Comparator.comparing(
-                                (ServedModel other) -> other.model().id().version(), OtherVersions::compare)
+                .filter(other -> other.id().name().equals(own.id().name()) && wanted.test(other.id()))
+                .sorted(Comparator.comparing((ServedModel other) -> other.id().version(), OtherVersions::compare)
                         .reversed())
                 .flatMap(other -> transactions.otherVersion(own, other).stream())
                 .findFirst();

@@ -97,8 +97,7 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
 
     private Optional<String> unfit(AlarmRule rule) {
         if (!rule.model().equals(SystemModel.ID.name())
-                && models.all().stream()
-                        .noneMatch(served -> served.model().id().name().equals(rule.model()))) {
+                && models.all().stream().noneMatch(served -> served.id().name().equals(rule.model()))) {
             return Optional.of("the model " + rule.model() + ", which does not exist");
         }
         if (!rule.selection().targets().isEmpty()

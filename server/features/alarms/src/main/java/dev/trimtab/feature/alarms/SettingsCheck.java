@@ -168,8 +168,8 @@ record SettingsCheck(
 
     private List<LoadedModel> versions(String model) {
         return Stream.concat(models.all().stream(), Stream.of(models.system()))
-                .map(ServedModel::model)
                 .filter(one -> one.id().name().equals(model))
+                .map(ServedModel::model)
                 .toList();
     }
 

@@ -82,8 +82,8 @@ record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models, 
         return Stream.concat(
                 Stream.of(model),
                 models.all().stream()
-                        .map(ServedModel::model)
-                        .filter(other -> other.id().name().equals(model.id().name())));
+                        .filter(other -> other.id().name().equals(model.id().name()))
+                        .map(ServedModel::model));
     }
 
     /** Every model, where the targets are not all known yet. */
@@ -95,8 +95,8 @@ record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models, 
         return Stream.concat(
                         named.stream().flatMap(Optional::stream),
                         models.all().stream()
-                                .map(ServedModel::model)
-                                .filter(model -> isOpen && !model.id().equals(SystemModel.ID)))
+                                .filter(model -> isOpen && !model.id().equals(SystemModel.ID))
+                                .map(ServedModel::model))
                 .distinct();
     }
 }

@@ -50,9 +50,9 @@ final class SecretSearch {
         this.target = target;
         this.places = places;
         models.all().stream()
+                .filter(served -> modelNames.contains(served.id().name()))
                 .map(ServedModel::model)
-                .filter(model ->
-                        modelNames.contains(model.id().name()) && model.root().hasSecrets())
+                .filter(model -> model.root().hasSecrets())
                 .forEach(model -> erasers.add(new SecretEraser(
                         new Erasure(target, model.id(), List.copyOf(places), masks(model.root()), upTo))));
         ReverseHistory.of(store, target, upTo + 1).forEachRemaining(transaction -> {

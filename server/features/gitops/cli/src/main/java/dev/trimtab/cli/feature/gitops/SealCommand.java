@@ -17,7 +17,6 @@ import dev.trimtab.document.Sealed;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,10 +29,8 @@ import picocli.CommandLine.Parameters;
 final class SealCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final TargetOption target = new TargetOption();
 
     @Parameters(index = "0", paramLabel = "PATH", description = "the leaf, with all its keys")

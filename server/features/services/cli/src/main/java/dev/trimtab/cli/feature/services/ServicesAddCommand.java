@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -77,16 +76,12 @@ final class ServicesAddCommand implements Callable<Integer> {
     @Option(names = "--allow-loss", description = "lets a new version of the model drop values that instances have")
     private boolean allowsLoss;
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final ChangeOptions options = new ChangeOptions();
 
-    @Mixin
     private final ChangeOutput output;
 
-    @Mixin
     private final RolloutOption rollout = new RolloutOption();
 
     /** Those that may write. */

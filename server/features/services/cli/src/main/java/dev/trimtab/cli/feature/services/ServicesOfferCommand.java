@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,13 +53,10 @@ final class ServicesOfferCommand implements Callable<Integer> {
                     "a group that may change the instances; default without --user and --group: the enterprise's administrators and operators")
     private List<String> groups = List.of();
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final ChangeOptions options = new ChangeOptions();
 
-    @Mixin
     private final ChangeOutput output;
 
     ServicesOfferCommand(Terminal terminal) {
