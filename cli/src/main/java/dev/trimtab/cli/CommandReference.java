@@ -1,5 +1,6 @@
 package dev.trimtab.cli;
 
+import dev.trimtab.cli.common.Arguments;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -49,7 +50,7 @@ final class CommandReference {
     }
 
     private static List<OptionSpec> optionsOf(Object mixin) {
-        return CommandSpec.forAnnotatedObject(mixin).options();
+        return Arguments.specOf(mixin).options();
     }
 
     private List<String> page() {

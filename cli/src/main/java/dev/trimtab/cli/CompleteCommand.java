@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +27,6 @@ final class CompleteCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final Supplier<CommandLine> all;
 
-    @Mixin
     private final ServerOptions server;
 
     @Option(names = "--bash", description = "quotes them, and leaves out what bash does not replace")

@@ -5,66 +5,28 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Grammar;
+import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
 import dev.trimtab.cli.local.LocalCommands;
 import dev.trimtab.client.WrongInputException;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The entry point: puts all commands together and runs the one that was asked for. */
-@Command(
-        name = Main.NAME,
-        description = "Trimtab, a model-driven runtime-control server.",
-        synopsisSubcommandLabel = "COMMAND",
-        commandListHeading = "",
-        footer = {
-            "",
-            "A noun such as 'targets' or 'target' has the verbs 'list' and 'show NAME'. -t names a target.",
-            "Each command has --help. Commands that call a server have -o json for programs."
-        })
-public final class Main implements Callable<Integer> {
+public final class Main {
     static final String NAME = "trimtab";
     /** What the JVM makes of the bytes of an argument that it cannot decode. */
     private static final char UNDECODABLE = '\uFFFD';
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = CommandLine.ScopeType.INHERIT,
-            description = "shows this help")
-    @SuppressWarnings("UnusedVariable") // picocli sets it and acts on it
-    private boolean help;
-
-    @Option(names = "--version", description = "shows the versions of the server, its data format, models and adapters")
-    private boolean version;
-
-    @Option(names = "--all", description = "with --help: lists all commands")
-    private boolean listsAll;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
     private Main() {}
-
-    /** Runs when no command is named. */
-    @Override
-    public Integer call() throws Exception {
-        if (!version) {
-            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), "Missing required subcommand");
-        }
-        LocalCommands.printVersions();
-        return ExitCode.OK;
-    }
 
     public static void main(String[] arguments) {
         System.exit(run(Terminal.system(), arguments));
@@ -87,22 +49,21 @@ public final class Main implements Callable<Integer> {
 
     /** Of a command line that begins with a command, only that one is built: building all takes longer than most commands do. */
     static CommandLine commandLine(Terminal terminal, String... words) {
-        var main = new Main();
-        var all = new CommandLine(main);
+        var root = new Syntax(NAME);
+        Supplier<Boolean> listsAll = declareRoot(root);
+        CommandLine all = root.commandLine(_ -> true);
         String first = words.length == 0 ? "" : words[0];
-        List<TopCommand> commands = Catalog.all()
-                .filter(command -> command.isCalled(first))
-                .findFirst()
-                .map(List::of)
-                .orElseGet(() -> Catalog.all().toList());
-        for (TopCommand top : commands) {
-            CommandLine command = Grammar.build(top, terminal);
+        Optional<TopCommand> named =
+                Catalog.all().filter(command -> command.isCalled(first)).findFirst();
+        Predicate<String> isNamed = named.isPresent() ? List.of(words)::contains : _ -> true;
+        for (TopCommand top : named.map(List::of).orElseGet(() -> Catalog.all().toList())) {
+            CommandLine command = Grammar.build(top, terminal, isNamed);
             all.addSubcommand(command);
-            if (!Catalog.LOCAL.contains(top)) {
+            if (Catalog.LOCAL.stream().noneMatch(local -> local.isCalled(top.name()))) {
                 explainExitCodes(command);
             }
         }
-        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList(() -> main.listsAll));
+        all.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandList(listsAll::get));
         var failures = new Failures();
         return all.registerConverter(ConfigPath.class, text -> path(text, terminal))
                 .setExpandAtFiles(false)
@@ -111,6 +72,31 @@ public final class Main implements Callable<Integer> {
                 .setErr(terminal.err())
                 .setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures);
+    }
+
+    /** Declares what {@code trimtab} does without a command, and returns the value of {@code --all}. */
+    private static Supplier<Boolean> declareRoot(Syntax root) {
+        root.describe(
+                "Trimtab, a model-driven runtime-control server.",
+                "A noun such as 'targets' or 'target' has the verbs 'list' and 'show NAME'. -t names a target.",
+                "Each command has --help. Commands that call a server have -o json for programs.");
+        CommandSpec spec = root.spec();
+        spec.usageMessage().synopsisSubcommandLabel("COMMAND").commandListHeading("");
+        spec.addOption(OptionSpec.builder("-h", "--help")
+                .type(boolean.class)
+                .usageHelp(true)
+                .scopeType(CommandLine.ScopeType.INHERIT)
+                .description("shows this help")
+                .build());
+        var version = root.flag("--version", "shows the versions of the server, its data format, models and adapters");
+        root.executes(() -> {
+            if (!version.get()) {
+                throw new ParameterException(spec.commandLine(), "Missing required subcommand");
+            }
+            LocalCommands.printVersions();
+            return ExitCode.OK;
+        });
+        return root.flag("--all", "with --help: lists all commands");
     }
 
     private static void explainExitCodes(CommandLine command) {

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,26 @@ final class Training {
                 .filter(command -> !command.aliases().isEmpty())
                 .forEach(noun -> Main.run(terminal(Writer.nullWriter()), noun.name(), "--server", url));
         server.stop(0);
+        beginHandshake();
+    }
+
+    /** Loads the classes of TLS. The other end hangs up, so it needs no certificate. */
+    private static void beginHandshake() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.ofPlatform().daemon().start(() -> hangUp(socket));
+            Main.run(
+                    terminal(Writer.nullWriter()), "targets", "--server", "https://127.0.0.1:" + socket.getLocalPort());
+        }
+    }
+
+    private static void hangUp(ServerSocket socket) {
+        try {
+            while (true) {
+                socket.accept().close();
+            }
+        } catch (IOException _) {
+            // The socket is closed when the command has failed.
+        }
     }
 
     private static void answer(HttpExchange exchange) throws IOException {

@@ -3,7 +3,7 @@ package dev.trimtab.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.connections.HttpClients;
-import dev.trimtab.connections.Tls;
+import dev.trimtab.connections.NoTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -32,7 +32,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.zip.ZipFile;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 
 /** Sends requests to one server or the nodes of one cluster, in the name of whoever the token was issued to. Thread-safe. */
 public final class ApiClient implements AutoCloseable {
@@ -71,9 +70,7 @@ public final class ApiClient implements AutoCloseable {
         this.server = nodes.getFirst();
         boolean hasTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.token = token;
-        // Without TLS nobody is trusted: to read whom the JDK trusts takes a fifth of a second.
-        http = HttpClients.create(
-                CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : Tls.context(null, new TrustManager[0])));
+        http = HttpClients.create(CONNECT_TIMEOUT, Optional.of(hasTls ? tls.context() : NoTls.context()));
     }
 
     /**

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code login [--user NAME]}. */
@@ -42,7 +41,6 @@ public final class LoginCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
     @Option(
@@ -54,7 +52,6 @@ public final class LoginCommand implements Callable<Integer> {
     @Option(names = "--password-file", paramLabel = "FILE", description = "a file whose first line is the password")
     private @Nullable Path passwordFile;
 
-    @Mixin
     private final OutputOptions output;
 
     public LoginCommand(Terminal terminal) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code logout}. */
 @Command(
@@ -24,7 +23,6 @@ import picocli.CommandLine.Mixin;
 public final class LogoutCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Mixin
     private final OutputOptions output;
 
     public LogoutCommand(Terminal terminal) {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code password}. */
 @Command(
@@ -30,10 +29,8 @@ import picocli.CommandLine.Mixin;
 public final class PasswordCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final OutputOptions output;
 
     public PasswordCommand(Terminal terminal) {

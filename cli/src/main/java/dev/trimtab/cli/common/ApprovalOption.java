@@ -1,20 +1,18 @@
 package dev.trimtab.cli.common;
 
 import dev.trimtab.cli.client.Call;
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
 /** {@code --request-approval}, for a command without {@link ChangeOptions}. */
-public final class ApprovalOption {
-    @Option(
-            names = "--request-approval",
-            description = "requests an approval if a second person must agree; see 'requests'")
-    private boolean isGiven;
+public final class ApprovalOption extends Arguments {
+    private final Supplier<Boolean> given =
+            flag("--request-approval", "requests an approval if a second person must agree; see 'requests'");
 
     public boolean isGiven() {
-        return isGiven;
+        return given.get();
     }
 
     public <B, A> Call<B, A> addTo(Call<B, A> call) {
-        return isGiven ? call.header("Prefer", "request-approval") : call;
+        return isGiven() ? call.header("Prefer", "request-approval") : call;
     }
 }

@@ -6,78 +6,60 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
 /** How a change is made. */
-public final class ChangeOptions {
+public final class ChangeOptions extends Arguments {
     /** For backends, where the server chooses. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
-    @Option(
-            names = "--comment",
-            paramLabel = "TEXT",
-            description = "the reason for the change, kept in the history; up to 1,000 characters")
-    private String comment = "";
+    private final Supplier<String> comment =
+            option("--comment TEXT", "the reason for the change, kept in the history; up to 1,000 characters");
 
-    @Option(names = "--dry-run", description = "validates and prints the difference; nothing is changed")
-    private boolean dryRun;
+    private final Supplier<Boolean> dryRun =
+            flag("--dry-run", "validates and prints the difference; nothing is changed");
 
-    @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
-            description =
-                    "waits at most this long for the backend to apply the change; the exit code is 4 if a device then has different values")
-    private int waitSeconds;
+    private final Supplier<Integer> waitSeconds = option(
+            "--wait SECONDS",
+            "waits at most this long for the backend to apply the change; the exit code is 4 if a device then has different values",
+            0);
 
-    @Option(
-            names = "--undo-if-refused",
-            description = "waits, and undoes the change on all targets if a backend refuses it")
-    private boolean undoIfRefused;
+    private final Supplier<Boolean> undoIfRefused =
+            flag("--undo-if-refused", "waits, and undoes the change on all targets if a backend refuses it");
 
-    @Option(
-            names = "--confirm-within",
-            paramLabel = "TIME",
-            converter = Seconds.class,
-            description = "undoes the change unless 'pending confirm' follows within this time, such as 90s or 10m")
-    private long confirmSeconds;
+    private final Supplier<Long> confirmSeconds = seconds(
+            "--confirm-within TIME",
+            "undoes the change unless 'pending confirm' follows within this time, such as 90s or 10m");
 
-    @Option(
-            names = "--idempotency-key",
-            paramLabel = "KEY",
-            description = "makes a retry safe: give the key of the earlier attempt, and the change is not made twice")
-    private String idempotencyKey = "";
+    private final Supplier<String> idempotencyKey = option(
+            "--idempotency-key KEY",
+            "makes a retry safe: give the key of the earlier attempt, and the change is not made twice");
 
-    @Option(
-            names = "--request-approval",
-            description = "requests an approval if the change needs a second person; see 'requests'")
-    private boolean requestsApproval;
+    private final Supplier<Boolean> requestsApproval =
+            flag("--request-approval", "requests an approval if the change needs a second person; see 'requests'");
 
-    @Option(
-            names = "--propose",
-            description = "commits nothing; the change waits for another person to commit it; see 'requests'")
-    private boolean proposes;
+    private final Supplier<Boolean> proposes =
+            flag("--propose", "commits nothing; the change waits for another person to commit it; see 'requests'");
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "does not ask for confirmation, even for an effect that an undo cannot repair")
-    private boolean yes;
+    private final Supplier<Boolean> yes =
+            flag("-y, --yes", "does not ask for confirmation, even for an effect that an undo cannot repair");
 
     boolean yes() {
-        return yes;
+        return yes.get();
     }
 
     public boolean dryRun() {
-        return dryRun;
+        return dryRun.get();
     }
 
     /** Whether the answer is to say what became of the change at the backends. */
     boolean waits() {
-        return waitSeconds > 0 || undoIfRefused;
+        return waitSeconds.get() > 0 || undoIfRefused.get();
     }
 
     /** Whether an option is given that only makes sense for a single transaction. */
     public boolean isOfOneTransaction() {
-        return waits() || confirmSeconds > 0 || proposes;
+        return waits() || confirmSeconds.get() > 0 || proposes.get();
     }
 
     /** The request with the comment and an idempotency key. */
@@ -85,35 +67,35 @@ public final class ChangeOptions {
         return commented(request)
                 .header(
                         "Idempotency-Key",
-                        idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey);
+                        idempotencyKey.get().isEmpty() ? UUID.randomUUID().toString() : idempotencyKey.get());
     }
 
     /** A header cannot carry every character of a comment; the query can. */
     private ApiRequest commented(ApiRequest request) {
-        return comment.isEmpty() ? request : request.query("comment", comment);
+        return comment.get().isEmpty() ? request : request.query("comment", comment.get());
     }
 
     /** The request with everything that the options ask for. */
     public ApiRequest apply(ApiRequest given) {
-        if (proposes && (waits() || confirmSeconds > 0)) {
+        if (proposes.get() && (waits() || confirmSeconds.get() > 0)) {
             throw new WrongInputException(
                     "--propose cannot be used with --wait, --undo-if-refused or --confirm-within; whoever commits the proposal can give those");
         }
-        ApiRequest request = proposes ? given.query("propose", "true") : given;
-        if (dryRun) {
+        ApiRequest request = proposes.get() ? given.query("propose", "true") : given;
+        if (dryRun.get()) {
             return commented(request).query("dry-run", "true");
         }
         ApiRequest asked = identified(request);
-        if (confirmSeconds > 0) {
-            asked = asked.query("confirm-within", Long.toString(confirmSeconds));
+        if (confirmSeconds.get() > 0) {
+            asked = asked.query("confirm-within", Long.toString(confirmSeconds.get()));
         }
-        if (undoIfRefused) {
+        if (undoIfRefused.get()) {
             asked = asked.query("undo-if-refused", "true").longerBy(LONGEST_WAIT);
         }
-        List<String> preferences = new ArrayList<>(requestsApproval ? List.of("request-approval") : List.of());
-        if (waitSeconds > 0) {
-            preferences.add("wait=" + waitSeconds);
-            asked = asked.longerBy(Duration.ofSeconds(waitSeconds));
+        List<String> preferences = new ArrayList<>(requestsApproval.get() ? List.of("request-approval") : List.of());
+        if (waitSeconds.get() > 0) {
+            preferences.add("wait=" + waitSeconds.get());
+            asked = asked.longerBy(Duration.ofSeconds(waitSeconds.get()));
         }
         return preferences.isEmpty() ? asked : asked.header("Prefer", String.join(", ", preferences));
     }

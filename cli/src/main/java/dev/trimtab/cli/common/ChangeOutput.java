@@ -13,17 +13,15 @@ import dev.trimtab.contract.common.ApiEffectDto;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
-import picocli.CommandLine.Mixin;
 
 /** Sends a change, and prints what it led to. */
-public final class ChangeOutput {
+public final class ChangeOutput extends Arguments {
     private static final int WARNINGS_SHOWN = 20;
 
     private final Terminal terminal;
     private final ChangePrinter printer;
     private final Function<JsonNode, List<String>> summary;
 
-    @Mixin
     private final OutputOptions output;
 
     public ChangeOutput(Terminal terminal) {
@@ -35,7 +33,7 @@ public final class ChangeOutput {
         this.summary = summary;
         this.terminal = terminal;
         printer = new ChangePrinter(terminal.ansi());
-        output = new OutputOptions(terminal);
+        output = options(new OutputOptions(terminal));
     }
 
     public OutputOptions format() {

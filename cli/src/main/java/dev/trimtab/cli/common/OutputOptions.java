@@ -10,10 +10,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine.Option;
 
 /** In which form a result is printed. */
-public final class OutputOptions {
+public final class OutputOptions extends Arguments {
     /** The forms, as they are typed. */
     enum Form {
         table,
@@ -25,12 +24,8 @@ public final class OutputOptions {
 
     private final Terminal terminal;
 
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORM",
-            defaultValue = "table",
-            description = "table for people; json or yaml for programs, as the API returns it")
-    private Form form = Form.table;
+    private final Supplier<Form> form = option(
+            "-o, --output FORM", "table for people; json or yaml for programs, as the API returns it", Form.table);
 
     public OutputOptions(Terminal terminal) {
         this.terminal = terminal;
@@ -47,12 +42,12 @@ public final class OutputOptions {
     }
 
     public boolean forPeople() {
-        return form == Form.table;
+        return form.get() == Form.table;
     }
 
     /** Prints the document, or for people {@code lines}. */
     public void print(JsonNode document, Supplier<List<String>> lines) {
-        print(terminal.out(), form, document, lines);
+        print(terminal.out(), form.get(), document, lines);
     }
 
     /** Sends a request, prints its answer in that way, and returns it. */
@@ -65,7 +60,7 @@ public final class OutputOptions {
 
     /** Prints one of several documents that follow one another. */
     public void printOneOfMany(JsonNode document, Supplier<List<String>> lines) {
-        switch (form) {
+        switch (form.get()) {
             case json -> terminal.out().println(document);
             case yaml -> terminal.out().println("---\n" + DocumentText.yaml(document));
             case table -> lines.get().forEach(terminal.out()::println);

@@ -5,12 +5,10 @@ import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.Lines;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code --selector}, {@code --limit} and {@code --offset} of a list. */
 public final class PageOptions {
-    @Mixin
     private final SelectorOption selector = new SelectorOption();
 
     @Option(names = "--limit", paramLabel = "COUNT", description = "maximum number of rows, up to 1000; default: all")

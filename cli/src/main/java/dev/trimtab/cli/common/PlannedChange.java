@@ -13,26 +13,23 @@ import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.ToIntFunction;
-import picocli.CommandLine.Mixin;
 
 /** Makes a change of many operations: shows the difference first, asks, and commits just that difference or nothing. */
-public final class PlannedChange {
+public final class PlannedChange extends Arguments {
     /** More time for a change that may be one of thousands of targets. */
     public static final Duration MANY_TARGETS = Duration.ofMinutes(2);
 
     private final Terminal terminal;
     private final ChangePrinter printer;
 
-    @Mixin
-    private final ChangeOptions options = new ChangeOptions();
+    private final ChangeOptions options = options(new ChangeOptions());
 
-    @Mixin
     private final ChangeOutput output;
 
     public PlannedChange(Terminal terminal) {
         this.terminal = terminal;
         printer = new ChangePrinter(terminal.ansi());
-        output = new ChangeOutput(terminal);
+        output = options(new ChangeOutput(terminal));
     }
 
     /**

@@ -5,21 +5,21 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.targets.TargetListDto;
 import dev.trimtab.contract.targets.TargetsApi;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Chooses targets by their labels. The server reads the selector; it refuses an empty one too. */
-public final class SelectorOption {
-    @Option(
-            names = {"-l", "--selector"},
-            paramLabel = "SELECTOR",
-            description = "the targets with these labels, such as region=north,role!=spine; '*' for all")
-    private @Nullable String text;
+public final class SelectorOption extends Arguments {
+    private final Supplier<Optional<String>> text = optionOf(
+            "-l, --selector SELECTOR",
+            "the targets with these labels, such as region=north,role!=spine; '*' for all",
+            String.class);
 
     public boolean isGiven() {
-        return text != null;
+        return text.get().isPresent();
     }
 
     /** Refuses a selector together with the name of a target, and neither of them. */
@@ -32,12 +32,12 @@ public final class SelectorOption {
 
     /** Null if it is not given. */
     public @Nullable String text() {
-        return text;
+        return text.get().orElse(null);
     }
 
     /** Adds the query parameter {@code selector}, if it is given. */
     public <B, A> Call<B, A> addTo(Call<B, A> call) {
-        return call.query("selector", text);
+        return call.query("selector", text.get().orElse(null));
     }
 
     /** The names of the targets that it matches, for a request that takes no selector. */

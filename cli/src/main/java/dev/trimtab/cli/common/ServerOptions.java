@@ -9,44 +9,34 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
 /** Which server, and in whose name. */
-public final class ServerOptions {
+public final class ServerOptions extends Arguments {
     private static final URI DEFAULT = URI.create("http://127.0.0.1:8080");
 
     private final Terminal terminal;
 
-    @Option(
-            names = "--server",
-            paramLabel = "URL",
-            description = "the server's URL; default: the server of the last login, or http://127.0.0.1:8080")
-    private @Nullable URI server;
+    private final Supplier<Optional<URI>> server = optionOf(
+            "--server URL",
+            "the server's URL; default: the server of the last login, or http://127.0.0.1:8080",
+            URI.class);
 
-    @Option(
-            names = "--token-file",
-            paramLabel = "FILE",
-            description = "a file with a bearer token to use instead of the last login")
-    private @Nullable Path tokenFile;
+    private final Supplier<Optional<Path>> tokenFile =
+            optionOf("--token-file FILE", "a file with a bearer token to use instead of the last login", Path.class);
 
-    @Option(
-            names = "--ca",
-            paramLabel = "FILE",
-            description = "PEM file with the CA certificates that verify the server; login remembers it")
-    private @Nullable Path authorities;
+    private final Supplier<Optional<Path>> authorities = optionOf(
+            "--ca FILE", "PEM file with the CA certificates that verify the server; login remembers it", Path.class);
 
-    @Option(
-            names = "--cert",
-            paramLabel = "FILE",
-            description = "PEM file with your client certificate, if the server requires it; login remembers it")
-    private @Nullable Path certificate;
+    private final Supplier<Optional<Path>> certificate = optionOf(
+            "--cert FILE",
+            "PEM file with your client certificate, if the server requires it; login remembers it",
+            Path.class);
 
-    @Option(
-            names = "--key",
-            paramLabel = "FILE",
-            description = "PEM file with the client certificate's key, if the key is not in the --cert file")
-    private @Nullable Path key;
+    private final Supplier<Optional<Path>> key = optionOf(
+            "--key FILE",
+            "PEM file with the client certificate's key, if the key is not in the --cert file",
+            Path.class);
 
     public ServerOptions(Terminal terminal) {
         this.terminal = terminal;
@@ -59,10 +49,11 @@ public final class ServerOptions {
      */
     public ApiClient connect() throws IOException {
         Optional<Session> session = session().load();
-        URI address = server != null ? server : session.map(Session::server).orElse(DEFAULT);
+        URI address = address(session);
         Optional<Session> there = session.filter(s -> s.server().equals(address));
-        String token = tokenFile != null
-                ? Files.text(tokenFile).strip()
+        Optional<Path> file = tokenFile.get();
+        String token = file.isPresent()
+                ? Files.text(file.get()).strip()
                 : there.map(Session::token).orElse("");
         return new ApiClient(checked(address), token, tls(there));
     }
@@ -76,8 +67,7 @@ public final class ServerOptions {
      */
     public Session loginAs(String user) throws IOException {
         Optional<Session> last = lastSession();
-        URI address =
-                checked(server != null ? server : last.map(Session::server).orElse(DEFAULT));
+        URI address = checked(address(last));
         Optional<Session> there = last.filter(s -> s.server().equals(address));
         String name = user.isEmpty() ? there.map(Session::user).orElse("") : user;
         if (name.isEmpty()) {
@@ -89,8 +79,7 @@ public final class ServerOptions {
     /** Where to log in, for whoever the server will say it is: a session without a user and a token. */
     public Session loginPlace() throws IOException {
         Optional<Session> last = lastSession();
-        URI address =
-                checked(server != null ? server : last.map(Session::server).orElse(DEFAULT));
+        URI address = checked(address(last));
         return new Session(address, "", "", "", tls(last.filter(s -> s.server().equals(address))));
     }
 
@@ -104,14 +93,18 @@ public final class ServerOptions {
     }
 
     private TlsFiles tls(Optional<Session> session) {
-        if (key != null && certificate == null) {
+        if (key.get().isPresent() && certificate.get().isEmpty()) {
             throw new WrongInputException("--key is the key of a certificate: give --cert too");
         }
         TlsFiles known = session.map(Session::tls).orElse(TlsFiles.NONE);
         return new TlsFiles(
-                authorities != null ? authorities : known.authorities(),
-                certificate != null ? certificate : known.certificate(),
-                certificate == null ? known.key() : key != null ? key : certificate);
+                authorities.get().orElse(known.authorities()),
+                certificate.get().orElse(known.certificate()),
+                key.get().or(certificate).orElse(known.key()));
+    }
+
+    private URI address(Optional<Session> last) {
+        return server.get().or(() -> last.map(Session::server)).orElse(DEFAULT);
     }
 
     public SessionFile session() {

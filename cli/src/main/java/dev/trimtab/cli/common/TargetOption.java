@@ -1,17 +1,13 @@
 package dev.trimtab.cli.common;
 
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
 /** What is configured. */
-public final class TargetOption {
-    @Option(
-            names = {"-t", "--target"},
-            required = true,
-            paramLabel = "TARGET",
-            description = "name of the target; the server itself is 'system'")
-    private String name = "";
+public final class TargetOption extends Arguments {
+    private final Supplier<String> name =
+            requiredOption("-t, --target TARGET", "name of the target; the server itself is 'system'");
 
     public String name() {
-        return name;
+        return name.get();
     }
 }

@@ -1,25 +1,20 @@
 package dev.trimtab.cli.common;
 
 import dev.trimtab.client.WrongInputException;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
 /** One target by {@code -t}, or many by {@code -l}. A command whose target is an argument uses {@link SelectorOption} alone. */
-public final class TargetsOption {
-    @Option(
-            names = {"-t", "--target"},
-            paramLabel = "TARGET",
-            description = "name of the target; the server itself is 'system'")
-    private String name = "";
+public final class TargetsOption extends Arguments {
+    private final Supplier<String> name =
+            option("-t, --target TARGET", "name of the target; the server itself is 'system'");
 
-    @Mixin
-    private final SelectorOption selector = new SelectorOption();
+    private final SelectorOption selector = options(new SelectorOption());
 
     /** Whether it is {@code -l}. Refuses both options together, and neither. */
     public boolean isSelector() {
-        if (selector.isGiven() != name.isEmpty()) {
+        if (selector.isGiven() != name.get().isEmpty()) {
             throw new WrongInputException(
-                    name.isEmpty()
+                    name.get().isEmpty()
                             ? "Missing required option: '--target=TARGET' or '--selector=SELECTOR'"
                             : "--target and --selector exclude each other");
         }
@@ -28,7 +23,7 @@ public final class TargetsOption {
 
     /** Empty with a selector. */
     public String name() {
-        return name;
+        return name.get();
     }
 
     public SelectorOption selector() {

@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code apply -f FILE...}. */
@@ -42,7 +41,6 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
     @Option(
@@ -75,10 +73,8 @@ public final class ApplyCommand implements Callable<Integer> {
             description = "applies a plan that 'plan --out' has saved; a stale plan is refused")
     private @Nullable Path plan;
 
-    @Mixin
     private final PlannedChange change;
 
-    @Mixin
     private final RolloutOption rollout = new RolloutOption();
 
     public ApplyCommand(Terminal terminal) {

@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code edit --target T [PATH]}. */
@@ -43,16 +42,13 @@ public final class EditCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final TargetOption target = new TargetOption();
 
     @Parameters(index = "0", arity = "0..1", defaultValue = "/", paramLabel = "PATH", description = "all when left out")
     private ConfigPath path = ConfigPath.ROOT;
 
-    @Mixin
     private final PlannedChange change;
 
     public EditCommand(Terminal terminal) {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,7 +38,6 @@ final class CredentialsSetCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Mixin
     private final ServerOptions server;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "such as lab")
@@ -80,10 +78,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
     private String description = "";
 
-    @Mixin
     private final ChangeOptions options = new ChangeOptions();
 
-    @Mixin
     private final ChangeOutput output;
 
     CredentialsSetCommand(Terminal terminal) {

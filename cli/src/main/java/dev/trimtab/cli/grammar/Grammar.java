@@ -1,8 +1,10 @@
 package dev.trimtab.cli.grammar;
 
+import dev.trimtab.cli.common.Arguments;
 import dev.trimtab.cli.common.Terminal;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -19,34 +21,36 @@ public final class Grammar {
 
     private Grammar() {}
 
-    /** Builds a command with all its spellings. */
-    public static CommandLine build(TopCommand top, Terminal terminal) {
+    /**
+     * Builds a command with all its spellings.
+     *
+     * @param isNamed whether the command line has a word; other verbs get no arguments and options
+     */
+    public static CommandLine build(TopCommand top, Terminal terminal, Predicate<String> isNamed) {
         Supplier<Object> maker = () -> top.maker().apply(terminal);
-        CommandLine command = commandLine(maker.get());
+        Object made = maker.get();
+        CommandLine command = made instanceof Syntax declared
+                ? declared.commandLine(isNamed)
+                : new CommandLine(Arguments.specOf(made));
         command.getCommandSpec().aliases(top.aliases().toArray(String[]::new));
-        if (top.isNoun()) {
-            if (!command.getSubcommands().containsKey("list")) {
-                command.addSubcommand(list(bare(maker)));
-            }
-            if (!command.getSubcommands().containsKey("show")) {
-                command.addSubcommand(show(bare(maker)));
-            }
-        } else if (top.name()
-                .equals("audit")) { // a log: it has no plural, and its events have no names to show them by
-            command.addSubcommand(list(bare(maker)));
+        boolean isLog = top.name().equals("audit"); // it has no plural, and its events have no names to show them by
+        if ((top.isNoun() || isLog) && !command.getSubcommands().containsKey("list")) {
+            command.addSubcommand(list(isNamed.test("list") ? bare(maker) : CommandSpec.create()));
+        }
+        if (top.isNoun() && !command.getSubcommands().containsKey("show")) {
+            String label =
+                    command.getCommandSpec().positionalParameters().getFirst().paramLabel();
+            CommandSpec show = isNamed.test("show") ? withRequiredArgument(bare(maker)) : CommandSpec.create();
+            show.usageMessage().description("Shows the details for " + label + ". You can leave out the word 'show'.");
+            command.addSubcommand(show.name("show"));
         }
         addTargetFlags(command);
         return command.setDefaultValueProvider(Grammar::givenBeforeTheVerb);
     }
 
-    private static CommandLine commandLine(Object command) {
-        return command instanceof Syntax declared ? declared.commandLine() : new CommandLine(command);
-    }
-
     /** Another instance of the noun, without its subcommands. */
     private static CommandSpec bare(Supplier<Object> maker) {
-        Object command = maker.get();
-        return command instanceof Syntax declared ? declared.spec() : CommandSpec.forAnnotatedObject(command);
+        return Arguments.specOf(maker.get());
     }
 
     private static CommandSpec list(CommandSpec noun) {
@@ -58,9 +62,9 @@ public final class Grammar {
     }
 
     /** For a noun that shows one thing when it gets an argument. */
-    private static CommandSpec show(CommandSpec noun) {
+    private static CommandSpec withRequiredArgument(CommandSpec noun) {
         PositionalParamSpec argument = noun.positionalParameters().getFirst();
-        noun.remove(argument)
+        return noun.remove(argument)
                 .addPositional(PositionalParamSpec.builder()
                         .index("0")
                         .arity("1")
@@ -71,9 +75,6 @@ public final class Grammar {
                         .getter(argument.getter())
                         .setter(argument.setter())
                         .build());
-        noun.usageMessage()
-                .description("Shows the details for " + argument.paramLabel() + ". You can leave out the word 'show'.");
-        return noun.name("show");
     }
 
     private static void addTargetFlags(CommandLine command) {

@@ -2,6 +2,7 @@ package dev.trimtab.cli.grammar;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.Arguments;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.OutputOptions;
@@ -12,30 +13,25 @@ import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Stack;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 
 /** {@code --rollout}: a change goes out in waves. A feature's commands do that. */
-public final class RolloutOption {
-    @Option(
-            names = "--rollout",
-            arity = "0..1",
-            paramLabel = "POLICY",
-            fallbackValue = "",
-            preprocessor = OnlyAttached.class,
-            description =
-                    "makes the change in waves, and shows the progress; --rollout=POLICY names an entry of /system/rollouts/policy")
-    private @Nullable String policy;
+public final class RolloutOption extends Arguments {
+    private final Supplier<Optional<String>> policy = optionOf(named(
+                    "--rollout POLICY",
+                    "makes the change in waves, and shows the progress; --rollout=POLICY names an entry of /system/rollouts/policy",
+                    String.class)
+            .arity("0..1")
+            .fallbackValue("")
+            .preprocessor(new OnlyAttached()));
 
-    @Option(
-            names = "--detach",
-            description = "with --rollout: returns at once; the rollout runs in the server either way")
-    private boolean detaches;
+    private final Supplier<Boolean> detaches =
+            flag("--detach", "with --rollout: returns at once; the rollout runs in the server either way");
 
     /** What the {@link FeatureCommands} that know rollouts implement. Each method gives the exit code. */
     public interface Starter {
@@ -65,27 +61,27 @@ public final class RolloutOption {
 
     /** Refuses the options that do not go with it. */
     public boolean isGiven(ChangeOptions options) {
-        if (policy == null && detaches) {
+        if (policy.get().isEmpty() && detaches.get()) {
             throw new WrongInputException("--detach needs --rollout");
         }
-        if (policy != null && options.isOfOneTransaction()) {
+        if (policy.get().isPresent() && options.isOfOneTransaction()) {
             throw new WrongInputException(
                     "--rollout cannot be used with --propose, --wait, --undo-if-refused or --confirm-within");
         }
-        return policy != null;
+        return policy.get().isPresent();
     }
 
     public Wanted wanted(ChangeOptions options, ChangeOutput output) {
-        return new Wanted(Objects.requireNonNull(policy), detaches, options, output.format(), output.terminal());
+        return new Wanted(policy.get().orElseThrow(), detaches.get(), options, output.format(), output.terminal());
     }
 
     /** Makes a change in waves if the option is given, and otherwise as one transaction. */
     public int make(ApiClient api, PlannedChange change, ObjectNode body) throws IOException {
-        if (policy != null
+        if (policy.get().isPresent()
                 && isGiven(change.options())
                 && (change.canAsk() || change.options().dryRun())) {
             starter()
-                    .preview(api, body, policy)
+                    .preview(api, body, policy.get().orElseThrow())
                     .forEach(change.output().terminal().err()::println);
             change.output().terminal().err().flush();
         }

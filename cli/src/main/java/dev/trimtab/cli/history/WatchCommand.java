@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,7 +46,6 @@ public final class WatchCommand implements Callable<Integer> {
 
     private boolean ready;
 
-    @Mixin
     private final ServerOptions server;
 
     @Option(
@@ -64,7 +62,6 @@ public final class WatchCommand implements Callable<Integer> {
             description = "only changes at, below or above this path; needs a target")
     private ConfigPath path = ConfigPath.ROOT;
 
-    @Mixin
     private final OutputOptions output;
 
     public WatchCommand(Terminal terminal) {

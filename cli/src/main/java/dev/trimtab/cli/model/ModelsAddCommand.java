@@ -27,7 +27,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,7 +41,6 @@ final class ModelsAddCommand implements Callable<Integer> {
 
     private static final String LENIENT = "lenient";
 
-    @Mixin
     private final ServerOptions server;
 
     @Parameters(
@@ -136,10 +134,8 @@ final class ModelsAddCommand implements Callable<Integer> {
             description = "the name in the plugin host's certificate, if it differs from HOST")
     private @Nullable String tlsName;
 
-    @Mixin
     private final ChangeOptions options = new ChangeOptions();
 
-    @Mixin
     private final ChangeOutput output;
 
     private final Terminal terminal;

@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,10 +53,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "TARGET", description = "the target's name")
     private String target = "";
 
-    @Mixin
     private final SelectorOption selector = new SelectorOption();
 
-    @Mixin
     private final WaveOptions waves = new WaveOptions();
 
     @Option(names = "--address", paramLabel = "HOST", description = "the device's address, for a new target")
@@ -110,16 +107,13 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
-    @Mixin
     private final ApprovalOption approval = new ApprovalOption();
 
     @Option(names = "--wait", description = "waits until the backends have the import, however long that takes")
     private boolean waits;
 
-    @Mixin
     private final ServerOptions server;
 
-    @Mixin
     private final OutputOptions output;
 
     public ImportCommand(Terminal terminal) {

@@ -1,41 +1,38 @@
 package dev.trimtab.cli.target;
 
+import dev.trimtab.cli.common.Arguments;
 import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.client.WrongInputException;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Divides a comparison or an import of many targets into waves. */
-final class WaveOptions {
+final class WaveOptions extends Arguments {
     private static final int SIZE_MAX = 500;
 
-    @Option(
-            names = "--wave-size",
-            paramLabel = "COUNT",
-            description = "with --selector: handles 1 to 500 targets at a time, and stops after a wave with a failure")
-    private @Nullable Integer size;
-
-    @Option(
-            names = "--after",
-            paramLabel = "TEXT",
-            description = "with --selector: only the targets after this name; continues after a stop")
-    private String after = "";
+    private final Supplier<Optional<Integer>> size = optionOf(
+            "--wave-size COUNT",
+            "with --selector: handles 1 to 500 targets at a time, and stops after a wave with a failure",
+            Integer.class);
+    private final Supplier<String> after =
+            option("--after TEXT", "with --selector: only the targets after this name; continues after a stop");
 
     void check(SelectorOption selector) {
-        if (!selector.isGiven() && (size != null || !after.isEmpty())) {
+        if (!selector.isGiven() && (size.get().isPresent() || !after().isEmpty())) {
             throw new WrongInputException("--wave-size and --after need --selector");
         }
-        if (size != null && (size < 1 || size > SIZE_MAX)) {
+        if (size.get().filter(count -> count < 1 || count > SIZE_MAX).isPresent()) {
             throw new WrongInputException("--wave-size is 1 to " + SIZE_MAX);
         }
     }
 
     /** Null without waves. */
     @Nullable Integer size() {
-        return size;
+        return size.get().orElse(null);
     }
 
     String after() {
-        return after;
+        return after.get();
     }
 }
