@@ -2,8 +2,8 @@
 # Builds what has changed in a checkout. Needs the variables of ./trimtab, launch.sh, caches.sh and progress.sh.
 
 built=$home/target/built
+programs_built=$home/target/programs-built
 cli_built=$home/target/cli-built
-test_cache_mark=${server_jar%.jar}.aot-for-tests
 
 # Whether a source or a resource below the folders $2... is newer than the build that left the mark $1. A folder is newer when a file is deleted.
 stale() {
@@ -56,6 +56,14 @@ build() {
     refresh_cli_cache
 }
 
+# Builds what the server, the demo and the other programs need, and no test.
+build_programs() {
+    if stale "$built" . && stale "$programs_built" .; then
+        with_progress 'echo building' with_build_lock compile_if_stale "$programs_built" -Dmaven.test.skip -pl cli,test/fixtures,model-tools -am || exit
+    fi
+    refresh_cli_cache
+}
+
 # Builds the module $1 and those that it depends on.
 build_module() {
     local mark=$home/target/built-${1//\//-}
@@ -64,10 +72,12 @@ build_module() {
 
 # Builds what the client commands need, which is none of the server's modules, only their fragments of the API.
 build_cli() {
-    local sources=(cli client/src connections contract documents pom.xml api-gen/src/main/resources/openapi) folder
+    local sources=(cli client/src connections contract documents pom.xml api-gen/src/main/resources/openapi) folder mark=$cli_built
     for folder in "$home"/server/features/*/cli "$home"/server/{api,app,features/*}/src/main/openapi; do sources+=("${folder#"$home"/}"); done
-    if stale "$built" "${sources[@]}" && stale "$cli_built" "${sources[@]}"; then
-        with_progress 'echo building' with_build_lock compile "$cli_built" -pl cli -am || exit
+    [ ! "$built" -nt "$mark" ] || mark=$built
+    [ ! "$programs_built" -nt "$mark" ] || mark=$programs_built
+    if stale "$mark" "${sources[@]}"; then
+        with_progress 'echo building' with_build_lock compile "$cli_built" -Dmaven.test.skip -pl cli -am || exit
     fi
     refresh_cli_cache
 }
@@ -78,22 +88,11 @@ refresh_cli_cache() {
     cache_cli >"$log" 2>&1 || printf 'trimtab: commands start slowly, the reason is in %s\n' "$log" >&2
 }
 
-# Making this cache takes longer than what the next start saves, so only "trimtab build" and the bench do it.
+# Making this cache takes longer than what the next start saves, so only "trimtab build", the bench and the integration tests do it.
 refresh_server_cache() {
-    [ -e "$test_cache_mark" ] || ! has_cache "$server_jar" "$cli_jar" || return 0
-    printf 'preparing quick starts\n' >&2
-    with_progress 'echo preparing quick starts' make_server_cache
-    rm -f "$test_cache_mark"
-}
-
-# The integration tests use no method profiles, so a few stages of the demo are enough to train their cache.
-refresh_test_cache() {
-    ! has_cache "$server_jar" "$cli_jar" || return 0
-    touch "$test_cache_mark"
-    TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $quick_compiler" make_server_cache --stage change --stage device --stage service
-}
-
-make_server_cache() {
     local log=$home/target/cache-server.log
-    cache_server "$@" >"$log" 2>&1 </dev/null || printf 'trimtab: the server starts slowly, the reason is in %s\n' "$log" >&2
+    ! has_cache "$server_jar" "$cli_jar" || return 0
+    printf 'preparing quick starts\n' >&2
+    with_progress 'echo preparing quick starts' cache_server >"$log" 2>&1 </dev/null ||
+        printf 'trimtab: the server starts slowly, the reason is in %s\n' "$log" >&2
 }

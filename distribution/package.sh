@@ -4,6 +4,8 @@
 # All of Java SE, since plugins may use it; what the libraries need beyond it; and jcmd and Flight Recorder for operators.
 runtime_modules=java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent
 runtime_modules+=,jdk.management.jfr,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
+# The other security providers that the JDK is set up with. For a missing one, Java searches the class path and starts BouncyCastle's.
+runtime_modules+=,java.smartcardio,jdk.security.jgss
 
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
 name=trimtab-$version-$(uname -s | tr '[:upper:]' '[:lower:]')-$(uname -m)
@@ -43,7 +45,7 @@ stage_caches() (
     # shellcheck source=/dev/null # from here on the variables name the copies
     . "$root/app/layout.sh"
     unset TRIMTAB_JAVA_OPTIONS
-    { cache_cli && cache_server; } >>"$log" 2>&1 </dev/null || fail "the packaged program does not run; see $log"
+    { cache_cli && cache_versions && cache_server; } >>"$log" 2>&1 </dev/null || fail "the packaged program does not run; see $log"
 )
 
 stage_clients() {

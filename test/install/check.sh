@@ -93,6 +93,7 @@ check_programs() {
     [ -s docs/how-to/install.md ] || fail 'there are no docs'
     [ -s app/manual/index.html ] || [ -z "${CI:-}" ] || fail 'there is no manual for the portal'
     expect "^trimtab $version\$" "$trimtab" --version
+    expect '^Usage' 'TRIMTAB_JAVA_OPTIONS=-XX:+UseSerialGC -XX:MaxRAM=512m -XX:AOTMode=on' "$trimtab" restore --help
     expect '^  reset-password ' "$trimtab" help --all
     expect --listen "$trimtab" sd-core --help
     expect --jar "$trimtab" plugin-host --help
@@ -122,9 +123,15 @@ check_start() {
     tar -C "$work" -xf "$1"
     ln -s "$work"/trimtab-*/bin/trimtab "$work/link"
     cd "$work/user"
-    start_server "$work/link" TRIMTAB_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+    start_server "$work/link" 'TRIMTAB_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -Dtrimtab.test.weak-password-hashes=true'
+    grep -q 'weak-password-hashes has no effect' "$work/server.log" || fail "an installation takes the tests' weak hashes"
     password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
     expect 'logged in' "$work/link" login --server "$url" --user admin <<<"$password"
+    # Java searches the class path for a security provider that its runtime lacks, and then starts BouncyCastle's.
+    "${as_user[@]}" "TRIMTAB_JAVA_OPTIONS=-Xlog:class+load:file=$work/user/classes" "$work/link" targets --server https://127.0.0.1:1 2>/dev/null || true
+    if ! grep -q sun.security.ssl "$work/user/classes" || grep -q bouncycastle "$work/user/classes"; then
+        fail 'a command loads BouncyCastle'
+    fi
     curl -fsS "$url/portal/" | grep '<script' >/dev/null || fail 'there is no portal'
     echo 'the archive starts'
 }
@@ -142,7 +149,11 @@ check_install() {
     touch "$prefix/lib/trimtab/app/lib/outdated.jar"
     "$home/trimtab" install "$prefix"
     [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
-    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab" --stage phone # the archive has the same files
+    # It has the same files as the archive, whose programs were tried. Their caches must have survived the copy.
+    diff -rq "$home"/target/distribution/trimtab-"$version"-* "$prefix/lib/trimtab" || fail 'the installation differs from the archive'
+    cd "$work/user"
+    expect '^Usage' TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on "$prefix/bin/trimtab" restore --help
+    expect '^Usage' TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on "$prefix/bin/trimtab" targets --help
     echo 'the installation works'
 }
 
