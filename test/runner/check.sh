@@ -15,7 +15,7 @@ stub() {
     chmod +x "$1"
 }
 
-for program in portal/test/unit.sh test/{lint/{run,java,portable},tools/{install.sh,conformance,yang-lint},install/{artifacts,without-loops}.sh} \
+for program in portal/test/unit.sh test/{lint/{run,java,portable},tools/{install.sh,conformance,yang-lint},install/{artifacts,small-machines,without-loops}.sh} \
     test/{runner,install,examples,compatibility,clients}/check.sh test/clients/sanity.sh distribution/{clients,manual/build}.sh; do
     stub "$program"
 done
@@ -89,8 +89,9 @@ expect 0 '^4 passed, 0 failed, 0 skipped$' ./trimtab test
 called 1 '^mvnw'
 called 0 'lint|install.sh'
 called 1 '^trimtab demo --check'
-printed '^ok  *server/app .* 2 passed$'
-printed ' s  SampleTest$'
+printed '^ok  *server/app .* [0-9]* s CPU  2 passed$'
+printed ' s CPU  SampleTest$'
+printed '^[0-9]* s, and [1-9][0-9]* s CPU'
 printed 'takes up to'
 ! grep -q noise output || fail 'the output of a test is printed'
 expect 0 '^2 passed' ./trimtab test --quick

@@ -18,7 +18,7 @@ run_check() {
 }
 
 define_check programs "installs other people's programs into .tools" '' install_programs
-define_check quick-starts "prepares the JVMs' caches" '' refresh_test_cache
+define_check quick-starts "prepares the JVMs' caches" '' refresh_server_cache
 define_check typed-client 'builds the typed Java client' '' 'distribution/clients.sh target/client typed'
 define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
@@ -30,7 +30,7 @@ define_check browser-pages 'the rest of "browser"' .tools/bin/chromium "portal/t
 define_check browser-short 'the part of "browser" that signs in, edits and commits' .tools/bin/chromium 'portal/test/browser.sh portal'
 define_check lint-java 'Error Prone and NullAway on the main sources' '' 'test/lint/java main'
 define_check lint-java-tests 'the same on the tests' '' 'test/lint/java test'
-define_check format 'Spotless, and the rules for dependencies' '' './mvnw -B -ntp -q -Pformat --fail-at-end validate'
+define_check format 'Spotless, and the rules for dependencies' '' check_format
 define_check lint-javascript 'ESLint and Prettier' node 'test/lint/run javascript'
 define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
 define_check lint-portable "the README's commands need only Bash 3.2 and BSD's tools" '' test/lint/portable
@@ -44,6 +44,7 @@ define_check example-services 'the tests of the example services' '' test_exampl
 define_check example-adapter 'the example adapter, built outside the checkout' '' test/examples/check.sh
 define_check clients 'Ansible, MCP and the typed client, installed and used with the demo' .tools/bin/mcp 'short_lived test/clients/check.sh'
 define_check ansible-sanity 'ansible-test on the collection' .tools/bin/ansible-test test/clients/sanity.sh
+define_check small-machines 'the programs start with little memory, and with any options of Java' '' test/install/small-machines.sh
 define_check archive 'the archive and the installation' curl test/install/check.sh
 define_check archive-start 'the server starts from an archive without caches' curl check_archive_start
 define_check packages 'the image, the Debian package and the SBOM that "archive" has made' .tools/bin/umoci test/install/artifacts.sh
@@ -56,6 +57,8 @@ install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
 # Runs $@ with the options of Java that make a short process cheaper.
 short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} $(grep '^-' test/runner/short-lived.options | tr '\n' ' ')" "$@"; }
+
+check_format() { ./mvnw -B -ntp -q -Pformat "-Dformat.since=${LINT_SINCE:-NONE}" --fail-at-end validate; }
 
 check_archive_start() (
     # shellcheck source=/dev/null # its variables stay in this subshell

@@ -74,7 +74,7 @@ section() { awk -v title="$1" 'NR == 1 { print "\n" title } { print "  " $0 }'; 
 # Prints the last lines, and fails if anything has.
 summarize() {
     local results=("$logs"/*.tsv)
-    awk -F '\t' '$1 == "time" { printf "%4d s  %s\n", $3 / 1000, $2 }' "${results[@]}" | sort -rn | sed -n 1,10p | section 'The slowest classes:'
+    awk -F '\t' '$1 == "time" { printf "%4d s %4d s CPU  %s\n", $3 / 1000, $4 / 1000, $2 }' "${results[@]}" | sort -rn | sed -n 1,10p | section 'The slowest classes:'
     awk -F '\t' '$1 == "skipped" { sub(/#.*/, "", $2); sub(/^Assumption failed: /, "", $3); print $2 ": " $3 }' "${results[@]}" |
         sort | uniq -c | sed -E 's/^ *([0-9]+) /\1 of /' | section 'Skipped:'
     awk -F '\t' '$1 == "failed" && $3 != "" && ++n <= 10 { print $2 ": " $3 }' "${results[@]}" | section 'The first causes:'

@@ -3,7 +3,7 @@
 
 java_lint_checks=(lint-java lint-java-tests format)
 lint_checks=(runner lint-javascript lint-shell lint-portable lint-python lint-yang)
-product_checks=(clients releases cluster-demo manual references example-services)
+product_checks=(clients releases small-machines cluster-demo manual references example-services)
 
 # Generated inputs, the rules of the code's structure, earlier releases and the bench. Only --all and --rest run these modules.
 rest_modules=(test/{models,sequences,architecture,compatibility,bench})
@@ -91,9 +91,17 @@ run_integration() {
     test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
 }
 
+# Has the Java linters read only what has changed since the newest release, if the checkout has that commit and the same linters.
+lint_only_changes() {
+    local release
+    release=$(<test/compatibility/newest-release)
+    ! git diff --quiet "$release" -- test/lint/pom.xml 2>/dev/null || export LINT_SINCE=$release
+}
+
 # What --all adds to the usual run. The integration tests often wait, and the Java linters fill that time.
 run_rest() {
     build
+    [ -z "$turn" ] || lint_only_changes
     enqueue run_integration
     enqueue run_at_low_priority "${java_lint_checks[@]}"
     run_queue 2

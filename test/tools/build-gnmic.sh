@@ -82,4 +82,5 @@ quietly go mod init built
 go mod edit -replace inet.af/netaddr=./netaddr -replace "$gnmic=./gnmic" -replace "$cache=./cache" \
     -require "$gnmic@v$version" -require inet.af/netaddr@v0.0.0-20230525184311-b8eac61e914a
 # Not `go mod tidy`: that downloads for every system and test what is not built here.
-quietly go build -mod=mod -trimpath -ldflags "-s -w -X $gnmic/pkg/version.Version=$version" -o "$out" .
+# It is compiled without optimisations and debug data, which take longer than they save in the tests.
+GOGC=400 quietly go build -mod=mod -trimpath -gcflags 'all=-N -l -dwarf=false' -ldflags "-s -w -X $gnmic/pkg/version.Version=$version" -o "$out" .

@@ -22,22 +22,30 @@ import org.junit.platform.launcher.TestPlan;
  *
  * <ul>
  *   <li>{@code passed}, {@code failed} or {@code skipped}, the test, why it failed or was skipped, and the display names from the test up to its class
- *   <li>{@code time}, a class, and its milliseconds
+ *   <li>{@code time}, a class, its milliseconds, and the milliseconds of processor time that this JVM has used meanwhile
  *   <li>{@code end}, which is missing if the JVM ended early
  * </ul>
  */
 final class Results implements TestExecutionListener {
     private final PrintStream file;
-    private final Map<TestIdentifier, Long> startedNanos = new ConcurrentHashMap<>();
+    private final Map<TestIdentifier, Times> started = new ConcurrentHashMap<>();
     private volatile @Nullable TestPlan plan;
+
+    private record Times(Duration clock, Duration processor) {
+        static Times now() {
+            return new Times(
+                    Duration.ofNanos(System.nanoTime()),
+                    ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO));
+        }
+    }
 
     Results(PrintStream file) {
         this.file = file;
     }
 
     @Override
-    public void testPlanExecutionStarted(TestPlan started) {
-        plan = started;
+    public void testPlanExecutionStarted(TestPlan begun) {
+        plan = begun;
     }
 
     @Override
@@ -45,7 +53,7 @@ final class Results implements TestExecutionListener {
         if (test.getSource().orElse(null) instanceof ClassSource type
                 && test.getUniqueIdObject().getSegments().size() == 2) { // the engine, and a top-level class
             System.out.println("== " + type.getClassName());
-            startedNanos.put(test, System.nanoTime());
+            started.put(test, Times.now());
         }
     }
 
@@ -70,10 +78,14 @@ final class Results implements TestExecutionListener {
                 }
             }
         }
-        Long started = startedNanos.remove(test);
-        if (started != null) {
-            long millis = Duration.ofNanos(System.nanoTime() - started).toMillis();
-            write(List.of("time", TestName.of(plan(), test), Long.toString(millis)));
+        Times before = started.remove(test);
+        if (before != null) {
+            Times now = Times.now();
+            write(List.of(
+                    "time",
+                    TestName.of(plan(), test),
+                    Long.toString(now.clock().minus(before.clock()).toMillis()),
+                    Long.toString(now.processor().minus(before.processor()).toMillis())));
         }
     }
 
