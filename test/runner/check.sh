@@ -5,7 +5,7 @@ home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-unset THOROUGH
+unset THOROUGH LINT_SINCE # of the run that calls this check
 (cd "$home" && tar -cf - trimtab .ci test/runner distribution/{*.sh,server.options}) | tar -xf -
 
 # stub PATH [COMMANDS]: a program that notes its call.
