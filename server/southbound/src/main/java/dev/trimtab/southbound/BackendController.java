@@ -442,7 +442,7 @@ final class BackendController implements Controller {
                 isRestored,
                 shared.store().applied(id).isPresent() || mayHaveChanges,
                 () -> !mayHaveChanges
-                        && !context.correctsDrift()
+                        && !context.policy().correctsDrift()
                         && shared.log().isAddedByUndo(id.target()));
         try (Backend backend = connect()) {
             reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);

@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -103,5 +104,14 @@ public record Evidence(
             parts.add("the device has confirmed it, and could not be read back");
         }
         return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
+    }
+
+    /** Notes what a confirmed plan has deleted at a shared device, so that a drift check notices its return. */
+    public void noteDeletions(Plan plan, DeliveryState state) {
+        if (!state.policy().isExclusive()) {
+            state.records().deletions().update(
+                    path -> !Nodes.at(plan.to(), path).isEmpty(),
+                    plan.removed().stream().filter(path -> leftBehind.get(path) != LeftBehind.KEPT).toList());
+        }
     }
 }

@@ -12,7 +12,6 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
@@ -23,11 +22,10 @@ import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.DeviceMemory.Fact;
 import dev.trimtab.southbound.records.DeviceMemory.Kind;
@@ -46,11 +44,11 @@ import java.util.stream.Stream;
  */
 public final class ReadBack {
 
-    private final BackendContext context;
-    private final Backend backend;
+    private final DeliveryState state;
+    
     private final DeviceMemory memory;
 
-    private final OptionalReads reads;
+    private final DeviceReads reads;
 
     /**
      * What a device had before a change.
@@ -59,11 +57,11 @@ public final class ReadBack {
      */
     public record Before(List<Path> places, Optional<PresentTree> present) {}
 
-    public ReadBack(BackendContext context, Backend backend, OptionalReads reads) {
+    public ReadBack(DeliveryState state, DeviceReads reads) {
         this.reads = reads;
-        this.context = context;
-        this.backend = backend;
-        this.memory = context.memory();
+        this.state = state;
+        
+        this.memory = state.memory();
     }
 
     /** Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. */
@@ -110,7 +108,7 @@ public final class ReadBack {
     public Evidence after(Plan plan, Before before) throws BackendUnavailableException, InterruptedException {
         TargetSnapshot intended = plan.to();
         Optional<Reading> reading = compare(intended, plan, before);
-        Duration lag = backend.habits().lag();
+        Duration lag = reads.habits().lag();
         if (!lag.isZero() && reading.filter(this::isSurprising).isPresent()) {
             Thread.sleep(lag);
             reading = compare(intended, plan, before);
@@ -121,7 +119,7 @@ public final class ReadBack {
                         List.of(),
                         unremoved(intended, plan),
                         plan.restoration().drifted(),
-                        !isRead && context.connection().drift().readsBack())
+                        !isRead && state.policy().readsBack())
                 .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
         memory.replace(
                 plan.places().stream()
@@ -149,7 +147,7 @@ public final class ReadBack {
                 .filter(path -> intended.model()
                         .root()
                         .descendant(path)
-                        .filter(backend.habits().removesUnseen())
+                        .filter(reads.habits().removesUnseen())
                         .isEmpty())
                 .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
         return leftBehind;
@@ -160,14 +158,14 @@ public final class ReadBack {
             throws BackendUnavailableException {
         List<Path> places =
                 Stream.concat(plan.places().stream(), before.places().stream()).toList();
-        var device = new DeviceReads(backend);
+        var device = reads.again();
         PresentTree present = read(() ->
                         plan.isWhole() ? device.all(ours(intended, plan), intended) : device.at(places, intended))
                 .orElse(null);
         if (present == null) {
             return Optional.empty();
         }
-        Claims claims = context.claimsOn(intended);
+        Claims claims = state.claimsOn(intended);
         var comparison = new Comparison(intended, present, list -> LeafListValues.isShared(list, claims));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
@@ -195,7 +193,7 @@ public final class ReadBack {
             } else if (edit.before() == null && !present.isUnfit(path)) {
                 facts.add(Fact.of(Kind.HIDDEN, path, null));
                 unknown.add(path);
-            } else if (!context.isEnvironment(edit)) {
+            } else if (!state.isEnvironment(edit)) {
                 differing.add(path);
             }
         }
@@ -203,7 +201,7 @@ public final class ReadBack {
     }
 
     private HashedLeaves hashed() {
-        return new HashedLeaves(backend.habits(), context.connection().drift());
+        return reads.hashed(state.policy());
     }
 
     private static boolean isOutdated(Fact fact, TargetSnapshot intended, Plan plan, boolean isRead) {
@@ -272,7 +270,7 @@ public final class ReadBack {
                 .filter(path -> plan.from().stream()
                         .anyMatch(old -> Nodes.at(old, path).stream()
                                 .anyMatch(node -> Nodes.isEntity(node.instance())
-                                        ? present.configures(node.instance(), backend.readsExactly())
+                                        ? present.configures(node.instance(), reads.areExact())
                                         : comparison
                                                 .leftovers(old, node)
                                                 .findAny()
@@ -285,7 +283,7 @@ public final class ReadBack {
         if (earlier == null) {
             return List.of();
         }
-        var additions = new Additions(intended.model(), ours(intended, plan), present, backend.readsExactly());
+        var additions = new Additions(intended.model(), ours(intended, plan), present, reads.areExact());
         Set<Path> places = Set.copyOf(before.places());
         return Stream.concat(
                         before.places().stream()
@@ -297,7 +295,7 @@ public final class ReadBack {
                                 .map(node -> Fact.of(Kind.ADDED, node.path(), node.value())))
                 .filter(fact -> Nodes.entityAround(intended.model(), fact.path())
                         .filter(entry -> intended.read(entry.id()).isPresent()
-                                && (!earlier.configures(entry, backend.readsExactly())
+                                && (!earlier.configures(entry, reads.areExact())
                                         || isChangedLeaf(intended.model(), fact.path(), earlier, present))
                                 && !earlier.isUnreadable(entry.path()))
                         .isPresent())
@@ -323,8 +321,8 @@ public final class ReadBack {
     }
 
     private Optional<PresentTree> read(Read<PresentTree> read) {
-        return context.connection().drift().readsBack()
-                ? reads.read(read).filter(PresentTree::isUnderstood)
+        return state.policy().readsBack()
+                ? reads.optional(read).filter(PresentTree::isUnderstood)
                 : Optional.empty();
     }
 }

@@ -503,7 +503,7 @@ public final class DriftWatch implements Controller {
 
     private void forgetRemovedEntries(TargetSnapshot given)
             throws BackendRefusedException, BackendUnavailableException {
-        var device = new DeviceReads(backend);
+        var device = new DeviceReads(context.id(), backend);
         for (Path entry : Maps.filterValues(
                         context.report().leftBehind(),
                         why -> why != LeftBehind.NOT_SHOWN && why != LeftBehind.ATTRIBUTE)

@@ -52,13 +52,14 @@ import org.jspecify.annotations.Nullable;
 final class AdapterDriver implements Driver, AutoCloseable {
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
 
+    private final long term;
     private final BackendContext context;
     private final Backend backend;
 
     private final Backlog backlog;
     private final Releases releases;
     private final Hold hold;
-    private final ChangePlanner planner;
+    
     private final ChangeSender sender;
     private final ResultRecorder recorder;
     private final AdapterResults results;
@@ -70,11 +71,12 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     AdapterDriver(Drivers.Parts parts, Releases releases, Hold hold) {
         this.hold = hold;
+        this.term = parts.term();
         this.context = parts.context();
         this.backend = parts.backend();
         this.backlog = parts.backlog();
         this.releases = releases;
-        this.planner = new ChangePlanner(context, parts.term());
+        
         this.sender = new ChangeSender(context, backend);
         this.recorder = new ResultRecorder(context, backlog);
         this.results = new AdapterResults(context);
@@ -106,13 +108,13 @@ final class AdapterDriver implements Driver, AutoCloseable {
                         isUnsent
                                 ? JsonWriter.text(
                                         configuration.model().root(),
-                                        context.withImports(configuration).root())
+                                        context.state().withImports(configuration).root())
                                 : "")));
     }
 
     private Observed accepted(TargetSnapshot configuration) {
         return DeviceComparison.of(
-                context, configuration, backend, new DeviceReads(backend), DeviceComparison.Scope.OURS, null);
+                context.state(), configuration, new DeviceReads(context.id(), backend), DeviceComparison.Scope.OURS, null);
     }
 
     /** An adapter in a process of its own can at least tell what it has accepted. */
@@ -127,7 +129,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         if (context.connection().adapter() != null) {
             throw new BackendRefusedException("this adapter cannot import from its systems");
         }
-        return DeviceConfiguration.of(present, backend, context);
+        return DeviceConfiguration.of(present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
     }
 
     @Override
@@ -223,14 +225,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
-                goal, context, !context.correctsDrift() && context.connection().adapter() == null);
+                goal, context.state(goal.now()), !context.policy().correctsDrift() && context.connection().adapter() == null);
         Plan plan = context.connection().exclusive()
                 ? exclusive(goal, route)
-                : planner.shared(
+                : new ChangePlanner(context.state(goal.now()), term).shared(
                         Restoration.none(route, List.of()),
                         context.claimsOn(goal.to()),
                         new ChangePlanner.Options(goal.waiting().whole(), Map.of(), true, List.of()),
-                        new DeviceReads(backend));
+                        new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal.to());
         return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
                 .correcting(drift(goal));
@@ -238,7 +240,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     /** After a failure the adapter may have lost its files, so it gets everything. */
     private Plan exclusive(Goal goal, Route route) {
-        long term = planner.term();
+        
         BackendChange change =
                 route.isWhole() || goal.known().hasFailed() || route.from().size() > 1
                         ? Difference.whole(term, goal.to())
@@ -253,7 +255,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 List.of(),
                 Map.of(),
                 List.of(),
-                new DeviceReads(backend),
+                new DeviceReads(context.id(), backend),
                 null);
     }
 
@@ -312,7 +314,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             throw e;
         }
         confirmed(goal, plan);
-        boolean leavesDrift = change.marks() != null && change.marks().undoesImport() && !context.correctsDrift();
+        boolean leavesDrift = change.marks() != null && change.marks().undoesImport() && !context.policy().correctsDrift();
         return new Outcome.Confirmed(goal, plan, leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
     }
 

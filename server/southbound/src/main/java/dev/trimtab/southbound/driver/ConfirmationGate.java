@@ -58,7 +58,7 @@ final class ConfirmationGate {
                 backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()),
                 next.revision().value(),
                 deleted(changes),
-                !context.correctsDrift(),
+                !context.policy().correctsDrift(),
                 undoImports(changes));
     }
 

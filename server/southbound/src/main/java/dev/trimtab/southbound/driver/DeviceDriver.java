@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import com.google.common.collect.Maps;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -15,7 +14,6 @@ import dev.trimtab.southbound.apply.TimedCommit;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.Hold;
@@ -24,7 +22,6 @@ import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.DevicePlanner;
@@ -32,6 +29,7 @@ import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Migrations;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Cause;
@@ -39,7 +37,6 @@ import dev.trimtab.southbound.state.StateReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +52,9 @@ final class DeviceDriver implements Driver {
     private final SetAside setAside;
     private final Hold hold;
     private final StartupSaver saver;
-    private final OptionalReads reads;
-    private final DevicePlanner planner;
+    private final long term;
     private final ChangeSender sender;
-    private final ReadBack readBack;
+    
     private final ResultRecorder recorder;
 
     /** Null unless the device waits for a confirmation. */
@@ -82,41 +78,44 @@ final class DeviceDriver implements Driver {
         this.backlog = parts.backlog();
         this.setAside = setAside;
         this.hold = hold;
-        this.reads = new OptionalReads(context, backend);
-        this.planner = new DevicePlanner(context, backend, parts.term());
+        this.term = parts.term();
         this.sender = new ChangeSender(context, backend);
-        this.readBack = new ReadBack(context, backend, reads);
+        
         this.recorder = new ResultRecorder(context, backlog);
     }
 
     @Override
     public Observed observe(TargetSnapshot configuration, boolean isUnsent) {
-        return planner.observe(configuration, isUnsent, new DeviceReads(backend));
+        return planner(context.state()).observe(configuration, isUnsent, null);
     }
 
     @Override
     public Observed check(TargetSnapshot configuration, LastComparison last) {
-        return planner.check(configuration, last);
+        return planner(context.state()).observe(configuration, false, last);
+    }
+
+    private DevicePlanner planner(DeliveryState state) {
+        return new DevicePlanner(state, new DeviceReads(context.id(), backend), term);
     }
 
     @Override
     public DeviceConfiguration discover(TargetSnapshot present)
             throws BackendRefusedException, BackendUnavailableException {
         hold.requireImportable(present);
-        return DeviceConfiguration.of(present, backend, context);
+        return DeviceConfiguration.of(present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
     }
 
     @Override
     public List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
             throws BackendRefusedException, BackendUnavailableException {
-        return new DevicePreview(context, backend, change, present).all();
+        return new DevicePreview(planner(context.state()), change, present).all(operations -> new Trial(context, backend).of(change, present, operations));
     }
 
     @Override
     public List<Revocation> revocations(TargetSnapshot configuration)
             throws BackendRefusedException, BackendUnavailableException {
-        var device = new DeviceReads(backend);
-        return DeviceAccounts.revoked(configuration, device, () -> planner.observe(configuration, false, device));
+        DevicePlanner planner = planner(context.state());
+        return DeviceAccounts.revoked(configuration, planner.reads(), () -> planner.observe(configuration, false, null));
     }
 
     @Override
@@ -134,13 +133,13 @@ final class DeviceDriver implements Driver {
         setAside.retry(false);
         boolean isComparable = context.sent().unconfirmed().isEmpty()
                 && context.lateSets().remembered().isEmpty()
-                && context.connection().drift().readsBack();
+                && context.policy().readsBack();
         return context.sent()
                 .confirmed()
                 .filter(given -> isComparable
                         && given.model().id().equals(context.settings().model()))
                 .map(given -> Observed.of(() -> {
-                    sender.fence(planner.term());
+                    sender.fence(term);
                     return observe(given, false);
                 }));
     }
@@ -218,11 +217,10 @@ final class DeviceDriver implements Driver {
 
     @Override
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
-        return planner.plan(
+        return planner(context.state(goal.now())).plan(
                 goal,
                 goal.changes(context),
                 context.claimsOn(goal.to()),
-                reads,
                 !goal.to().revision().equals(withoutOldValues));
     }
 
@@ -239,11 +237,11 @@ final class DeviceDriver implements Driver {
         }
         TimedCommit commit = timer(goal);
         // No note is needed where each new session replaces the whole configuration.
-        boolean isReplaced = commit == null && DevicePlanner.writesUnread(context) && context.correctsDrift();
+        boolean isReplaced = commit == null && context.policy().writesUnread() && context.policy().correctsDrift();
         if (!isReplaced && !sent.sending(goal.to())) {
             return new Outcome.Ended();
         }
-        boolean hadDoubts = plan.places().stream().anyMatch(context.memory()::hasDoubtsAbout);
+        boolean hadDoubts = plan.places().stream().anyMatch(context.records().memory()::hasDoubtsAbout);
         Evidence evidence = send(goal, plan, commit);
         if (commit == null) {
             return confirmed(goal, plan, evidence, hadDoubts);
@@ -293,15 +291,17 @@ final class DeviceDriver implements Driver {
     private Evidence send(Goal goal, Plan plan, @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         long session = backend.session();
+        DeliveryState state = context.state(goal.now());
+        var readBack = new ReadBack(state, plan.reads());
         ReadBack.Before before = readBack.before(plan);
         try {
-            Evidence evidence = sender.send(goal, planner.parts(plan), commit, () -> readBack.after(plan, before));
+            Evidence evidence = sender.send(goal, planner(state).parts(plan), commit, () -> readBack.after(plan, before));
             if (evidence.status() == TargetResult.Status.DIFFERS) {
                 context.report().differed();
             }
             return evidence;
         } catch (BackendUnavailableException e) {
-            reads.resume();
+            
             if ((e.isUnanswered() || backend.session() != session)
                     && TimedCommit.deadline(context, goal.to()).isEmpty()) {
                 probed = commit == null ? null : goal.to().revision();
@@ -341,21 +341,11 @@ final class DeviceDriver implements Driver {
 
     private void remember(Goal goal, Plan plan, Evidence evidence) {
         Predicate<Path> isWanted = path -> !Nodes.at(plan.to(), path).isEmpty();
-        if (Migrations.isWaiting(context, goal.to()) && deletesAdditions()) {
+        if (Migrations.isWaiting(context.state(), goal.to()) && context.policy().deletesAdditions()) {
             hold.afterMigration(); // the new model may see what an import skipped
         }
-        if (!context.connection().exclusive()) {
-            Set<Path> kept = Maps.filterValues(evidence.leftBehind(), LeftBehind.KEPT::equals)
-                    .keySet();
-            context.records()
-                    .deletions()
-                    .update(
-                            isWanted,
-                            plan.removed().stream()
-                                    .filter(path -> !kept.contains(path))
-                                    .toList());
-        } else if (!plan.restoration().released().isEmpty()
-                && goal.changes(context).stream().anyMatch(this::mayUndoImport)) {
+        evidence.noteDeletions(plan, context.state());
+        if (plan.releasesExclusive(context.state(), () -> goal.changes(context))) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
         }
         context.lateSets().alter(plan.restoration()::withoutReleased);
@@ -370,17 +360,9 @@ final class DeviceDriver implements Driver {
         withoutOldValues = null;
     }
 
-    private boolean deletesAdditions() {
-        return context.connection().exclusive()
-                ? !DevicePlanner.writesUnread(context)
-                : context.correctsDrift()
-                        && !context.connection().drift().strictPaths().isEmpty();
-    }
+    
 
-    private boolean mayUndoImport(LoggedChange change) {
-        return change.lineage().isUndo()
-                && (change.isImportAt(context.id()) || change.lineage().undone().equals(Revision.NONE));
-    }
+    
 
     private static Optional<Observed.Unknown> doubt(Evidence evidence, boolean hadDoubts) {
         if (!evidence.unknown().isEmpty()) {

@@ -10,15 +10,12 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.OwnedList;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.plan.Backlog;
@@ -28,7 +25,7 @@ import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.PriorState;
 import dev.trimtab.southbound.plan.Replay;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -37,15 +34,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the change of a dry run, and says what it does at a device beyond its difference. */
-record DevicePreview(BackendContext context, Backend backend, TargetChange change, TargetSnapshot present) {
+public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSnapshot present) {
     private static final int LINES_MAX = 200;
 
-    List<BackendPreview> all() throws BackendRefusedException, BackendUnavailableException {
+    /** @param trial asks the device itself what it would make of the operations */
+    public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial) throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);
         TargetSnapshot after = Nodes.edited(present, logged.edits());
         var step = new Backlog.Step(
@@ -55,30 +54,30 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 new Backlog.Waiting(List.of(step), after, false, false, null),
                 true,
                 Known.confirmed(present),
-                context.clock().instant());
+                present.time());
         Plan plan;
         try {
-            plan = new DevicePlanner(context, backend, 0)
-                    .plan(goal, List.of(logged), context.claimsOn(present), new OptionalReads(context, backend), true);
+            plan = planner
+                    .plan(goal, List.of(logged), state().claimsOn(present),  true);
         } catch (BackendRefusedException e) {
             return List.of(new BackendPreview(
-                    context.id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
+                    state().id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
         }
-        List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, plan.change()));
+        List<BackendPreview> all = new ArrayList<>(trial.apply(plan.change()));
         for (Replay.Saving saving : plan.restoration().savings()) {
             saving.nodes()
                     .ifPresentOrElse(
                             nodes -> add(nodes.stream().flatMap(node -> overwritten(node, plan)), all),
                             () -> all.add(
                                     BackendPreview.unknown(
-                                            context.id(),
+                                            state().id(),
                                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
         add(Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
-        if (!context.connection().exclusive()) {
+        if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
             add(
-                    PriorState.returning(context.records().prior(), change, present).stream()
+                    PriorState.returning(state().records().prior(), change, present).stream()
                             .map(saved -> returns(
                                     saved.instance().path(),
                                     JsonWriter.text(saved.instance().schema(), saved.node()))),
@@ -87,12 +86,16 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
         return all;
     }
 
+    private DeliveryState state() {
+        return planner.state();
+    }
+
     private void add(Stream<String> found, List<BackendPreview> all) {
         List<String> lines = found.toList();
         if (!lines.isEmpty()) {
             String more = lines.size() > LINES_MAX ? "and " + (lines.size() - LINES_MAX) + " more\n" : "";
             all.add(new BackendPreview(
-                    context.id().name(),
+                    state().id().name(),
                     "",
                     BackendPreview.Outcome.CHANGE,
                     lines.stream().limit(LINES_MAX).collect(Collectors.joining("\n", "", "\n" + more))));
@@ -142,16 +145,16 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
 
     /** It deletes nothing. After a repeated import it brings back values that the device does not have. */
     private Stream<String> undoneImport(LoggedChange logged) {
-        if (!logged.isImportAt(context.id()) || !logged.lineage().isUndo()) {
+        if (!logged.isImportAt(state().id()) || !logged.lineage().isUndo()) {
             return Stream.empty();
         }
-        String then = switch (context.connection().drift().policy()) {
+        String then = switch (state().policy().drift().policy()) {
             case CORRECT -> "the next drift check overwrites it";
             case ADOPT -> "it is overwritten";
             default -> "that stays as drift until you correct it";
         };
         String released = "nothing is deleted on the device, since this undoes an import"
-                + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : "");
+                + (state().policy().isExclusive() ? ". The device is exclusive, so it is then held" : "");
         return Stream.concat(
                 Stream.of(released),
                 logged.edits().stream()
@@ -160,7 +163,7 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     }
 
     private Stream<String> restored(Plan plan) {
-        var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
+        var hashed = planner.reads().hashed(state().policy());
         return plan.restoration().restored().stream()
                 .filter(node -> node.kind() != Kind.ORDER
                         && !hashed.contains(PathResolver.logged(present.model(), node.path())))
@@ -210,10 +213,10 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     private Stream<String> ownedLists() throws BackendRefusedException, BackendUnavailableException {
         Map<Path, Set<String>> owned =
                 Maps.filterValues(change.ownedLists(), members -> !members.equals(TargetChange.RELEASED));
-        PresentTree device = new DeviceReads(backend).at(List.copyOf(owned.keySet()), present);
+        PresentTree device = planner.reads().at(List.copyOf(owned.keySet()), present);
         return owned.entrySet().stream()
                 .flatMap(list -> lines(
-                        new OwnedList(present.model(), list.getKey(), device, backend.readsExactly()),
+                        new OwnedList(present.model(), list.getKey(), device, planner.reads().areExact()),
                         member -> list.getValue().contains(member.name())))
                 .sorted();
     }

@@ -16,10 +16,9 @@ import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,10 +44,10 @@ public final class DeviceComparison {
     /** False if the environment, the device's habits or a further read may have had a part in the result. */
     private boolean isRepeatable;
 
-    private DeviceComparison(BackendContext context, TargetSnapshot given, PresentTree present) {
+    private DeviceComparison(DeliveryState state, TargetSnapshot given, PresentTree present) {
         this.given = given;
-        this.settings = context.connection().drift();
-        this.memory = context.memory();
+        this.settings = state.policy().drift();
+        this.memory = state.memory();
         this.present = present;
     }
 
@@ -63,41 +62,39 @@ public final class DeviceComparison {
 
     /** Only a drift check has a {@code last} comparison. */
     public static Observed of(
-            BackendContext context,
+            DeliveryState state,
             TargetSnapshot given,
-            Backend backend,
-            DeviceReads device,
+            DeviceReads reads,
             Scope scope,
             @Nullable LastComparison last) {
-        return Observed.of(() -> compare(context, given, backend, device, scope, last));
+        return Observed.of(() -> compare(state, given, reads, scope, last));
     }
 
     private static Observed compare(
-            BackendContext context,
+            DeliveryState state,
             TargetSnapshot given,
-            Backend backend,
-            DeviceReads device,
+            DeviceReads reads,
             Scope scope,
             @Nullable LastComparison last)
             throws BackendRefusedException, BackendUnavailableException {
-        List<TargetSnapshot> late = context.lateSets().remembered().stream()
+        List<TargetSnapshot> late = state.sent().late().stream()
                 .filter(one -> one.model().equals(given.model()))
                 .toList();
-        List<Path> deleted = context.records().deletions().paths();
+        List<Path> deleted = state.records().deletions().paths();
         List<TargetSnapshot> ours =
                 Stream.concat(Stream.of(given), late.stream()).toList();
-        if (Nodes.tops(given).isEmpty() && Observation.modules(backend).isEmpty()) {
-            backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
+        if (Nodes.tops(given).isEmpty() ) {
+            reads.requireAnswer(); // there is nothing to compare, but it has to answer
         }
         List<Backend.Reading> answer =
-                scope == Scope.OURS ? device.readAll(ours, deleted, given) : device.read(Path.ROOT);
-        Claims claims = context.claimsOn(given);
+                scope == Scope.OURS ? reads.readAll(ours, deleted, given) : reads.read(Path.ROOT);
+        Claims claims = state.claimsOn(given);
         LastComparison.Inputs inputs = null;
         if (last != null && late.isEmpty()) {
             inputs = new LastComparison.Inputs(
                     LastComparison.digest(answer),
-                    backend.session(),
-                    context.memory().version(),
+                    reads.session(),
+                    state.memory().version(),
                     deleted,
                     given.model().root().marks());
             Optional<Observed.Compared> same = last.find(given, claims, inputs);
@@ -105,14 +102,14 @@ public final class DeviceComparison {
                 return same.get();
             }
         }
-        PresentTree present = device.decode(given.model(), answer, given.root());
+        PresentTree present = reads.decode(given.model(), answer, given.root());
         if (!present.isUnderstood()) {
             return new Observed.Unknown(
                     Cause.NOT_UNDERSTOOD,
                     "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
         }
-        var check = new DeviceComparison(context, given, present);
-        Observed.Compared result = check.result(context, backend, scope, claims, ours, deleted);
+        var check = new DeviceComparison(state, given, present);
+        Observed.Compared result = check.result(state, reads, scope, claims, ours, deleted);
         if (last != null && inputs != null && check.isRepeatable) {
             last.keep(given, claims, inputs, result, scope == Scope.EXCLUSIVE);
         }
@@ -121,8 +118,8 @@ public final class DeviceComparison {
 
     /** @param ours the given configuration, and then those of late Sets */
     private Observed.Compared result(
-            BackendContext context,
-            Backend backend,
+            DeliveryState state,
+            DeviceReads reads,
             Scope scope,
             Claims claims,
             List<TargetSnapshot> ours,
@@ -138,16 +135,16 @@ public final class DeviceComparison {
         claims.lists().stream()
                 .map(claim -> claim.node().path())
                 .distinct()
-                .flatMap(list -> new OwnedList(given.model(), list, present, backend.readsExactly())
+                .flatMap(list -> new OwnedList(given.model(), list, present, reads.areExact())
                         .deletes(member -> claims.winner(member) != null).stream())
                 .filter(other -> Nodes.at(given, other.path()).isEmpty())
                 .forEach(edits::add);
-        List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given);
+        List<Edit.Delete> kept = KeptNodes.of(state.memory(), reads.again(), given);
         edits.addAll(kept);
-        var extra = new Additions(given.model(), ours, present, backend.readsExactly());
+        var extra = new Additions(given.model(), ours, present, reads.areExact());
         Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : addReturned(deleted, extra);
         List<Edit.Delete> others = extra.ofOthersAnywhere(memory);
-        var hashed = new HashedLeaves(backend.habits(), settings);
+        var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope == Scope.EXCLUSIVE) {
             // No import can take a masked password.
             addAdditions(others, added -> settings.isStrict(added.path()) || !isMasked(added, hashed));
@@ -158,7 +155,7 @@ public final class DeviceComparison {
         leftovers.addAll(withoutPasswords(hashed));
         forgetShown();
         isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
-        edits.removeIf(context::isEnvironment);
+        edits.removeIf(state::isEnvironment);
         return new Observed.Compared(
                 edits,
                 List.of(),

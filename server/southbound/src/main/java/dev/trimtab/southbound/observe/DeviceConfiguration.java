@@ -2,21 +2,18 @@ package dev.trimtab.southbound.observe;
 
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -48,18 +45,21 @@ public record DeviceConfiguration(
         this(json, foreign, null, false);
     }
 
-    /** Reads a device. A configured value that it hides, or shows only as a mask or as its known hash, stays as it is. */
-    public static DeviceConfiguration of(TargetSnapshot now, Backend backend, BackendContext context)
+    /**
+     * Reads a device. A configured value that it hides, or shows only as a mask or as its known hash, stays as it is.
+     *
+     * @param isIncluded whether the model comes with the server, and so takes no violation at all
+     */
+    public static DeviceConfiguration of(TargetSnapshot now, DeviceReads reads, DeliveryState state, boolean isIncluded)
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = now.model();
-        PresentTree present = new HashedLeaves(
-                        backend.habits(), context.connection().drift())
-                .withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
+        PresentTree present = reads.hashed(state.policy())
+                .withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), null));
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
         filter.skipUnfit(present.foreign());
         var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);
         comparison.add(Path.ROOT);
-        DeviceMemory memory = context.memory();
+        DeviceMemory memory = state.memory();
         List<Edit> unseen = new ArrayList<>(comparison.differences());
         unseen.removeIf(edit -> !memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())
                 && !(edit.before() == null
@@ -69,15 +69,13 @@ public record DeviceConfiguration(
         // Stored without its attribute, a deactivated node would count as active.
         unseen.removeIf(edit -> present.hasAttribute(edit.path()));
         filter.keep(unseen);
-        boolean isIncluded = Nodes.at(
-                        context.targets().require(TargetId.SYSTEM).snapshot(), ModelCatalog.entry(model.id()))
-                .isEmpty();
+        
         filter.skipMisfits(isIncluded);
         return new DeviceConfiguration(
                 new String(Difference.json(model.root(), filter.rest().root()), StandardCharsets.UTF_8),
                 filter.skipped(),
                 null,
-                context.connection().exclusive());
+                state.policy().isExclusive());
     }
 
     /** As a configuration of the same target. */

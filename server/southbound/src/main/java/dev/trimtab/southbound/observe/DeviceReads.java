@@ -2,6 +2,7 @@ package dev.trimtab.southbound.observe;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.DeviceAttributes;
 import dev.trimtab.engine.schema.Instance;
@@ -18,6 +19,8 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,13 +33,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
+/** A read-only view of a device at one moment, such as while a change is planned. It caches the answers. Not thread-safe. */
 public final class DeviceReads {
     /** Beyond this many paths in one request, the nodes above them are read. */
     private static final int PATHS_MAX = 16;
 
+    private static final Logger log = LoggerFactory.getLogger(DeviceReads.class);
+
+    private final BackendId id;
     private final Backend backend;
+
+    /** Whether a read has timed out. */
+    private boolean isSilent;
+
     private final Map<Path, List<Reading>> answers = new HashMap<>();
     private final Map<Path, PresentTree> trees = new HashMap<>();
 
@@ -48,8 +61,53 @@ public final class DeviceReads {
     private final Set<Violation> foreign = new LinkedHashSet<>();
     private final Set<Path> attributed = new HashSet<>();
 
-    public DeviceReads(Backend backend) {
+    public DeviceReads(BackendId id, Backend backend) {
+        this.id = id;
         this.backend = backend;
+    }
+
+    /** A view of the same device at a later moment. */
+    public DeviceReads again() {
+        var later = new DeviceReads(id, backend);
+        later.isSilent = isSilent;
+        return later;
+    }
+
+    /** A read whose failure blocks no change; empty if the device cannot be read. A change waits for one timeout at most. */
+    public Optional<PresentTree> optional(Read<PresentTree> read) {
+        try {
+            return isSilent ? Optional.empty() : Optional.of(read.get());
+        } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
+            isSilent = e instanceof BackendUnavailableException failure && failure.isUnanswered();
+            log.atLevel(e instanceof BackendRefusedException ? Level.DEBUG : Level.WARN)
+                    .addKeyValue("target", id)
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the device cannot be read at a change");
+            return Optional.empty();
+        }
+    }
+
+    public Backend.Habits habits() {
+        return backend.habits();
+    }
+
+    public Backend.Encoding encoding() {
+        return backend.encoding();
+    }
+
+    public HashedLeaves hashed(ManagementPolicy policy) {
+        return new HashedLeaves(habits(), policy.drift());
+    }
+
+    long session() {
+        return backend.session();
+    }
+
+    /** Fails unless the device answers some request. */
+    void requireAnswer() throws BackendRefusedException, BackendUnavailableException {
+        if (Observation.modules(backend).isEmpty()) {
+            read(Path.ROOT);
+        }
     }
 
     /** What the reads so far have left out. */

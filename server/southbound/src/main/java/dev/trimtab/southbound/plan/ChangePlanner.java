@@ -11,7 +11,7 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Turns a route into the operations of one Set. */
-public record ChangePlanner(BackendContext context, long term) {
+public record ChangePlanner(DeliveryState state, long term) {
     /**
      * What a change to a shared backend does beside following its route.
      *
@@ -36,12 +36,12 @@ public record ChangePlanner(BackendContext context, long term) {
             throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
         var basis = new Basis(
-                Route.allSent(context),
-                context.sent().confirmed(),
+                Route.allSent(state),
+                state.sent().confirmed(),
                 claims,
-                context.records().prior(),
-                context.memory(),
-                options.isCorrection() ? context.connection().drift().strictPaths() : List.of(),
+                state.records().prior(),
+                state.memory(),
+                options.isCorrection() ? state.policy().drift().strictPaths() : List.of(),
                 options);
         SharedDeviceDiff diff = route.isWhole()
                 ? SharedDeviceDiff.whole(route.from(), route.to(), basis, reads)
@@ -78,7 +78,7 @@ public record ChangePlanner(BackendContext context, long term) {
                     change, restoration, places, change.deletes(), unrestored(restoration), List.of(), reads, null);
         }
         // A NETCONF device is replaced by a comparison with what it shows.
-        List<Path> hidden = context.memory().paths(DeviceMemory.Kind.HIDDEN).stream()
+        List<Path> hidden = state.memory().paths(DeviceMemory.Kind.HIDDEN).stream()
                 .filter(path ->
                         Nodes.isKnown(to.model(), path) && Nodes.at(to, path).isEmpty())
                 .toList();

@@ -5,7 +5,6 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -17,35 +16,22 @@ import dev.trimtab.southbound.observe.DeviceComparison.Scope;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the changes of a device, for delivery and for previews. Reads the device, and writes nothing. */
-public record DevicePlanner(BackendContext context, Backend backend, long term) {
+/** Plans one change of a device, for delivery or for a preview. The plan depends only on the state and on what the device shows. */
+public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     /** Compares the device with a configuration, and with the imports that have followed it: those count as delivered. */
-    public Observed observe(TargetSnapshot configuration, boolean isWhole, DeviceReads reads) {
-        return observe(configuration, isWhole, reads, null);
-    }
-
-    /** The same for a drift check. */
-    public Observed check(TargetSnapshot configuration, LastComparison last) {
-        return observe(configuration, false, new DeviceReads(backend), last);
-    }
-
-    private Observed observe(
-            TargetSnapshot configuration, boolean isWhole, DeviceReads reads, @Nullable LastComparison last) {
+    public Observed observe(TargetSnapshot configuration, boolean isWhole, @Nullable LastComparison last) {
         Scope shared = isWhole ? Scope.WHOLE : Scope.OURS;
         return DeviceComparison.of(
-                context,
-                context.withImports(configuration),
-                backend,
-                reads,
-                context.connection().exclusive() ? Scope.EXCLUSIVE : shared,
+                state,
+                state.withImports(configuration),
+                reads, state.policy().isExclusive() ? Scope.EXCLUSIVE : shared,
                 last);
     }
 
@@ -56,47 +42,43 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
      * @param writesOldValues false if the device has refused them
      */
     public Plan plan(
-            Goal goal, List<LoggedChange> changes, Claims claims, OptionalReads optional, boolean writesOldValues)
+            Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
             throws BackendRefusedException, BackendUnavailableException {
-        var reads = new DeviceReads(backend);
-        boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(context.id()));
-        Route route = Route.of(goal, context, hasImport || !context.correctsDrift());
+        
+        boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
+        Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
         boolean isWhole = goal.waiting().whole() || (route.isWhole() && !hasImport);
         var replay = new Replay(
-                context,
-                backend,
-                route,
-                changes,
-                places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
-        if (goal.hasForgottenUndo(context, changes)) {
+                state, reads, route, changes);
+        if (!goal.followsSteps() && state.sent().confirmed().filter(last -> state.history().hasForgottenUndo(last.revision(), changes, goal.to())).isPresent()) {
             route.removed().stream()
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
         Restoration replayed = replay.result(claims, isWhole, writesOldValues);
         Restoration restoration =
-                replayed.keeping(new KeptDrift(context, backend, replayed.route(), reads).find(changes, optional));
-        boolean isMigration = Migrations.isWaiting(context, goal.to()) && !writesUnread(context);
+                replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
+        boolean isMigration = Migrations.isWaiting(state, goal.to()) && !state.policy().writesUnread();
         if (isMigration) {
-            optional.read(() -> reads.all(List.of(goal.to()), goal.to())); // finds the nodes with attributes
+            reads.optional(() -> reads.all(List.of(goal.to()), goal.to())); // finds the nodes with attributes
         }
-        List<Edit> drift = isWhole && !isMigration ? drift(goal, reads) : List.of();
-        Set<Path> deleted = Set.copyOf(context.records().deletions().paths());
+        List<Edit> drift = isWhole && !isMigration ? drift(goal) : List.of();
+        Set<Path> deleted = Set.copyOf(state.records().deletions().paths());
         List<Path> unwanted = drift.stream()
                 .filter(Edit.Delete.class::isInstance)
                 .map(Edit::path)
-                .filter(path -> (context.connection().exclusive() || ChangedPaths.isWithin(path, deleted))
+                .filter(path -> (state.policy().isExclusive() || ChangedPaths.isWithin(path, deleted))
                         && Nodes.at(restoration.route().to(), path).isEmpty())
                 .toList();
 
         var options = new ChangePlanner.Options(
                 goal.waiting().whole() && !isMigration, restoration.orders(), writesOldValues, unwanted);
-        var skipped = new SkippedNodes(context, backend, reads);
-        Plan plan = context.connection().exclusive() && !isMigration
-                ? replacing(restoration, skipped, optional).orElse(null)
+        var skipped = new SkippedNodes(state, reads);
+        Plan plan = state.policy().isExclusive() && !isMigration
+                ? replacing(restoration, skipped).orElse(null)
                 : null;
         if (plan == null) {
-            plan = new ChangePlanner(context, term)
+            plan = new ChangePlanner(state, term)
                     .shared(
                             isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
                             claims,
@@ -107,18 +89,15 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
                 skipped.requireUndoable(plan);
             }
         }
-        return plan.correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
+        return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
     }
 
-    /** Whether the device's settings say that it is overwritten without a read. */
-    public static boolean writesUnread(BackendContext context) {
-        return context.connection().exclusive() && !context.connection().drift().readsBack();
-    }
+    
 
     /** Empty if replacing could destroy {@link SkippedNodes}, or would empty the device between several parts. */
-    private Optional<Plan> replacing(Restoration restoration, SkippedNodes skipped, OptionalReads optional) {
-        Plan plan = new ChangePlanner(context, term).exclusive(restoration, skipped.reads());
-        if (skipped.mayBeIn(plan, optional)) {
+    private Optional<Plan> replacing(Restoration restoration, SkippedNodes skipped) {
+        Plan plan = new ChangePlanner(state, term).exclusive(restoration, reads);
+        if (skipped.mayBeIn(plan)) {
             return Optional.empty();
         }
         return restoration.route().isWhole()
@@ -128,22 +107,22 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
 
     /** The Sets that a plan is sent as. */
     public List<BackendChange> parts(Plan plan) {
-        ConnectionSettings.Messages messages = context.connection().messages();
+        ConnectionSettings.Messages messages = state.policy().messages();
         return messages.sendInParts()
-                ? ChangeParts.of(plan.change(), plan.to().model(), messages.bytesMax(), backend.encoding())
+                ? ChangeParts.of(plan.change(), plan.to().model(), messages.bytesMax(), reads.encoding())
                 : List.of(plan.change());
     }
 
     /** What the whole configuration overwrites, but for the places of the changes that wait. */
-    private List<Edit> drift(Goal goal, DeviceReads reads) {
+    private List<Edit> drift(Goal goal) {
         TargetSnapshot to = goal.to();
         Optional<TargetSnapshot> confirmed =
-                context.sent().confirmed().filter(one -> one.model().equals(to.model()));
-        if ((confirmed.isEmpty() && !context.connection().messages().sendInParts())
-                || !(observe(confirmed.orElse(to), false, reads) instanceof Observed.Compared found)) {
+                state.sent().confirmed().filter(one -> one.model().equals(to.model()));
+        if ((confirmed.isEmpty() && state.policy().isAtomic())
+                || !(observe(confirmed.orElse(to), false, null) instanceof Observed.Compared found)) {
             return List.of();
         }
-        Set<Path> changed = Set.copyOf(Route.between(Route.allSent(context), to).touched());
+        Set<Path> changed = Set.copyOf(Route.between(Route.allSent(state), to).touched());
         return found.correctable(goal.waiting().requester() != null).stream()
                 .filter(edit -> !ChangedPaths.isWithin(edit.path(), changed))
                 .toList();

@@ -61,17 +61,5 @@ public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSt
                 .isPresent();
     }
 
-    /** Whether retention has deleted an undo that came before these {@link #changes}. */
-    public boolean hasForgottenUndo(BackendContext context, List<LoggedChange> changes) {
-        Revision last = changes.isEmpty()
-                ? to.revision()
-                : context.log().previous(to.target(), changes.getFirst().revision());
-        return context.sent()
-                .confirmed()
-                .map(TargetSnapshot::revision)
-                .filter(from -> !followsSteps
-                        && from.compareTo(last) < 0
-                        && context.marks().hasUndo(to.target(), from, last))
-                .isPresent();
-    }
+    
 }

@@ -1,21 +1,18 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.observe.Read;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -24,46 +21,44 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
-record KeptDrift(BackendContext context, Backend backend, Route route, DeviceReads reads) {
+record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
     /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
-    List<Node> find(List<LoggedChange> changes, OptionalReads optional) throws BackendUnavailableException {
-        if (route.isWhole() || context.connection().exclusive()) {
+    List<Node> find(List<LoggedChange> changes) throws BackendUnavailableException {
+        if (route.isWhole() || state.policy().isExclusive()) {
             return List.of();
         }
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
             if (change.lineage().keepsDrift()) {
-                kept.addAll(atUndo(change, optional));
+                kept.addAll(atUndo(change));
             }
         }
-        kept.addAll(inLists(optional));
+        kept.addAll(inLists());
         return kept;
     }
 
     /** Another value in place of ours is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of it. */
     private boolean wasShown(LoggedChange undo) {
-        return context.connection().drift().readsBack()
-                && context.log()
-                        .before(context.id().target(), undo.transaction())
+        return state.policy().readsBack()
+                && state.history().before(undo.transaction())
                         .filter(earlier ->
                                 earlier.revision().equals(undo.lineage().undone()))
                         .findFirst()
-                        .flatMap(undone -> context.results().noted(undone.transaction(), context.id()))
-                        .filter(result -> result.status() == TargetResult.Status.APPLIED)
-                        .isPresent();
+                        .filter(undone -> state.history().wasApplied(undone.transaction()))
+.isPresent();
     }
 
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
-    private List<Node> atUndo(LoggedChange undo, OptionalReads optional) throws BackendUnavailableException {
+    private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
         TargetSnapshot to = route.to();
         ChangedNodes changed = ChangedNodes.of(undo, undo.edits(), to);
-        var overwrites = new Overwrites(changed, to, context, backend);
+        var overwrites = new Overwrites(changed, to, state, reads);
         boolean wasShown = wasShown(undo);
         Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
         PresentTree present;
         try {
-            present = wasShown ? read.get() : optional.read(read).orElse(null);
+            present = wasShown ? read.get() : reads.optional(read).orElse(null);
         } catch (BackendRefusedException _) {
             return List.of();
         }
@@ -88,14 +83,14 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
      * The drift in the ordered lists of the change, at the nodes that it does not change. Such a list is sent and read back as a whole, and an
      * entry is moved by writing it again.
      */
-    private List<Node> inLists(OptionalReads optional) {
+    private List<Node> inLists() {
         List<Path> lists = lists();
         if (lists.isEmpty()) {
             return List.of();
         }
         TargetSnapshot to = route.to();
-        var all = new Overwrites(new ChangedNodes(to, Nodes.empty(to), lists, _ -> false), to, context, backend);
-        return optional.read(() -> reads.beforeWriting(lists, to)).filter(PresentTree::isUnderstood).stream()
+        var all = new Overwrites(new ChangedNodes(to, Nodes.empty(to), lists, _ -> false), to, state, reads);
+        return reads.optional(() -> reads.beforeWriting(lists, to)).filter(PresentTree::isUnderstood).stream()
                 .flatMap(present -> all.in(present, route.from(), true).values().stream())
                 .filter(this::isUnchangedDrift)
                 .toList();

@@ -9,7 +9,7 @@ import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import java.util.List;
 
 /** Compares configurations of two models, so that a device gets only what a migration changes. */
@@ -17,8 +17,8 @@ public final class Migrations {
     private Migrations() {}
 
     /** Whether the backend last confirmed a configuration of another model. */
-    public static boolean isWaiting(BackendContext context, TargetSnapshot to) {
-        return context.sent()
+    public static boolean isWaiting(DeliveryState state, TargetSnapshot to) {
+        return state.sent()
                 .confirmed()
                 .filter(one -> !one.model().id().equals(to.model().id()))
                 .isPresent();

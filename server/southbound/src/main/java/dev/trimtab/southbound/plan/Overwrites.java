@@ -6,12 +6,12 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Finds what one change overwrites at a device, where that is not what the configuration had. */
-record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext context, Backend backend) {
+record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState state, DeviceReads reads) {
     /** The places to read: those of the change, and those where the device may delete something because of it. */
     List<Path> places() {
         Set<Path> places = new LinkedHashSet<>();
@@ -57,7 +57,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
         List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
             boolean wasConfigured = changed.before().read(at.id()).isPresent();
-            boolean isShown = present.configures(at, backend.readsExactly());
+            boolean isShown = present.configures(at, reads.areExact());
             boolean isUnknown = isUnknown(at, present, earlier);
             if (earlier.stream().allMatch(one -> ChangedNodes.agree(one, changed.before(), at))) {
                 if (isUnknown && !wasConfigured) {
@@ -104,7 +104,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
         if (!isShown
                 && (present.isUnreadable(path)
                         || present.isUnfit(path)
-                        || context.memory().hides(path))) {
+                        || state.memory().hides(path))) {
             return true;
         }
         return hashed().contains(at)
@@ -125,7 +125,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
         SchemaNode schema = at.schema();
         return shown.read(at.id()).isPresent()
                 ? !ChangedNodes.agree(shown, changed.before(), at)
-                : context.connection().drift().readsBack()
+                : state.policy().readsBack()
                         && !schema.mandatory()
                         && !Nodes.repeatsKey(schema)
                         && !Nodes.isDefault(
@@ -170,7 +170,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
             }
             return !isMissing.get();
         });
-        return isMissing.get() && !context.connection().messages().sendInParts();
+        return isMissing.get() && state.policy().isAtomic();
     }
 
     /** The configured passwords that the device shows neither as they were sent, nor as it did afterwards. They must not be stored. */
@@ -182,7 +182,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
             if (hashed().contains(at)
                     && changed.before().read(at.id()).isPresent()
                     && !ChangedNodes.agree(shown, changed.before(), at)
-                    && !context.memory().knows(DeviceMemory.Kind.HASHED, at.path(), json)
+                    && !state.memory().knows(DeviceMemory.Kind.HASHED, at.path(), json)
                     && !present.isUnreadable(at.path())) {
                 ChangedNodes.describe(shown, at, at.path(), nodes);
             }
@@ -199,6 +199,6 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
     }
 
     private HashedLeaves hashed() {
-        return new HashedLeaves(backend.habits(), context.connection().drift());
+        return reads.hashed(state.policy());
     }
 }

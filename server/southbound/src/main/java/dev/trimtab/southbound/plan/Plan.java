@@ -3,11 +3,15 @@ package dev.trimtab.southbound.plan;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +49,14 @@ public record Plan(
     public boolean writesOldValues() {
         return !restoration.restored().isEmpty()
                 || (services != null && !services.restored().isEmpty());
+    }
+
+    /** Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. */
+    public boolean releasesExclusive(DeliveryState state, Supplier<List<LoggedChange>> changes) {
+        return state.policy().isExclusive()
+                && !restoration.released().isEmpty()
+                && changes.get().stream().anyMatch(one -> one.lineage().isUndo()
+                        && (one.isImportAt(state.id()) || one.lineage().undone().equals(Revision.NONE)));
     }
 
     public Plan with(BackendChange other) {

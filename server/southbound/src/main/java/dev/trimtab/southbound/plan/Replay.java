@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
-import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -12,11 +11,11 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,8 +37,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * the start of the route, so nothing is written for them. Any other undo adds to its end what the device had before. Source: ADR 130.
  */
 public final class Replay {
-    private final BackendContext context;
-    private final Backend backend;
+    private final DeliveryState state;
+    private final DeviceReads reads;
     private final Route route;
     private final TargetSnapshot intended;
     private final List<TargetSnapshot> from;
@@ -54,27 +52,26 @@ public final class Replay {
     /** What a change overwrites; empty if the device could not be read. */
     public record Saving(LoggedChange change, Optional<List<Node>> nodes) {}
 
-    /** @param read gives the device's configuration at some places, or nothing. It is asked at most once */
+    /** Reads the device at most once. */
     public Replay(
-            BackendContext context,
-            Backend backend,
+            DeliveryState state,
+            DeviceReads reads,
             Route route,
-            List<LoggedChange> changes,
-            Function<List<Path>, Optional<PresentTree>> read) {
-        this.context = context;
-        this.backend = backend;
+            List<LoggedChange> changes) {
+        this.state = state;
+        this.reads = reads;
         this.route = route;
         this.intended = route.to();
         this.from = new ArrayList<>(route.from());
-        if (context.sent().confirmed().isEmpty() && route.isWhole()) {
+        if (state.sent().confirmed().isEmpty() && route.isWhole()) {
             from.addFirst(Nodes.empty(intended));
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
         List<Path> places =
                 unsaved.values().stream().flatMap(one -> one.places().stream()).toList();
-        Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : read.apply(places);
+        Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : reads.optional(() -> reads.beforeWriting(places, intended));
         for (LoggedChange change : changes) {
-            if (change.isImportAt(context.id())) {
+            if (change.isImportAt(state.id())) {
                 skip(change);
             } else {
                 write(change, unsaved.get(change.revision()), present);
@@ -89,11 +86,11 @@ public final class Replay {
         Map<Revision, Overwrites> unsaved = new LinkedHashMap<>();
         for (LoggedChange change : changes) {
             Revision revision = change.revision();
-            if (!DevicePlanner.writesUnread(context)
-                    && !change.isImportAt(context.id())
+            if (!state.policy().writesUnread()
+                    && !change.isImportAt(state.id())
                     && !change.change().isOnlyRendered()
-                    && (context.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {
-                unsaved.put(revision, new Overwrites(nodes(change), intended, context, backend));
+                    && (state.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {
+                unsaved.put(revision, new Overwrites(nodes(change), intended, state, reads));
             }
         }
         return unsaved;
@@ -148,13 +145,13 @@ public final class Replay {
 
     /** That policy would adopt a restored value again at once. */
     private boolean adoptsDrift() {
-        return context.connection().drift().policy() == ConnectionSettings.Drift.Policy.ADOPT;
+        return state.policy().adoptsDrift();
     }
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
         boolean isUndo = change.lineage().isUndo();
         Supplier<Overwrites> overwrites = Suppliers.memoize(
-                () -> unsaved == null ? new Overwrites(nodes(change), intended, context, backend) : unsaved);
+                () -> unsaved == null ? new Overwrites(nodes(change), intended, state, reads) : unsaved);
         Map<Path, Node> covered =
                 restores.isEmpty() ? Map.of() : cover(overwrites.get().changed());
         List<TargetSnapshot> earlier =
@@ -162,7 +159,7 @@ public final class Replay {
         List<TargetSnapshot> unanswered = from.stream()
                 .filter(one -> !precedes(one, change) && one.model().equals(intended.model()))
                 .toList();
-        if (!context.sent().mayHave(change.revision())
+        if (!state.sent().mayHave(change.revision())
                 || (unsaved != null
                         && present.filter(tree -> unsaved.isMissing(tree, unanswered))
                                 .isPresent())) {
@@ -201,8 +198,7 @@ public final class Replay {
         Set<Path> open = new HashSet<>();
         changed.walk(at -> open.add(at.path()));
         Set<Revision> undone = new HashSet<>();
-        for (var log = context.log()
-                        .before(intended.target(), undo.transaction())
+        for (var log = state.history().before(undo.transaction())
                         .iterator();
                 !open.isEmpty() && log.hasNext(); ) {
             LoggedChange earlier = log.next();
@@ -223,7 +219,7 @@ public final class Replay {
             });
             if (!found.isEmpty()) {
                 restore(
-                        earlier.isImportAt(context.id()) ? Optional.of(then.values()) : saved(earlier.revision()),
+                        earlier.isImportAt(state.id()) ? Optional.of(then.values()) : saved(earlier.revision()),
                         changed,
                         found::contains);
             }
@@ -232,7 +228,7 @@ public final class Replay {
 
     private Optional<List<Node>> saved(Revision revision) {
         Saving saving = savings.get(revision);
-        return saving == null ? context.overwritten().by(context.id(), revision) : saving.nodes();
+        return saving == null ? state.history().overwritten(revision) : saving.nodes();
     }
 
     private void restore(Optional<List<Node>> saved, ChangedNodes changed, Predicate<Path> isUndone) {
@@ -248,7 +244,7 @@ public final class Replay {
                 }));
         // A node that the device hides was not absent just because the read showed nothing.
         changed.walk(at -> {
-            boolean isHidden = isUndone.test(at.path()) && context.memory().hides(at.path());
+            boolean isHidden = isUndone.test(at.path()) && state.memory().hides(at.path());
             if (isHidden) {
                 leaveAlone(at.path());
             }

@@ -6,7 +6,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +25,7 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
      *
      * @param trustsConfirmed whether a backend that was not compared in this session counts as having what it confirmed last
      */
-    public static Route of(Goal goal, BackendContext context, boolean trustsConfirmed) {
+    public static Route of(Goal goal, DeliveryState state, boolean trustsConfirmed) {
         TargetSnapshot applied = goal.known().applied();
         TargetSnapshot to = goal.to();
         if (applied != null && goal.followsSteps()) {
@@ -36,15 +36,15 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
             return new Route(List.of(applied), to, touched, false);
         }
         boolean hasBase = applied != null
-                || (trustsConfirmed && context.sent().confirmed().isPresent());
+                || (trustsConfirmed && state.sent().confirmed().isPresent());
         List<TargetSnapshot> from = distinct(
-                applied == null ? context.sent().snapshots() : List.of(applied),
-                context.lateSets().due(goal.now()));
-        return goal.waiting().whole() || !hasBase || !haveModel(from, to) ? whole(to, context) : between(from, to);
+                applied == null ? state.sent().snapshots() : List.of(applied),
+                state.sent().due());
+        return goal.waiting().whole() || !hasBase || !haveModel(from, to) ? whole(to, state) : between(from, to);
     }
 
-    public static Route whole(TargetSnapshot to, BackendContext context) {
-        return new Route(allSent(context), to, List.of(Path.ROOT), true);
+    public static Route whole(TargetSnapshot to, DeliveryState state) {
+        return new Route(allSent(state), to, List.of(Path.ROOT), true);
     }
 
     public static Route between(List<TargetSnapshot> from, TargetSnapshot to) {
@@ -69,8 +69,8 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
                 .toList();
     }
 
-    static List<TargetSnapshot> allSent(BackendContext context) {
-        return distinct(context.sent().snapshots(), context.lateSets().remembered());
+    static List<TargetSnapshot> allSent(DeliveryState state) {
+        return distinct(state.sent().snapshots(), state.sent().late());
     }
 
     static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) {

@@ -5,16 +5,13 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps a change from destroying what an import skips, since no undo could bring that back. Source: ADR 138. */
-record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) {
+record SkippedNodes(DeliveryState state,  DeviceReads reads) {
     /** Whether the plan for an exclusive device touches such a node, or deletes from an ordered list with one. True if the read fails. */
-    boolean mayBeIn(Plan plan, OptionalReads optional) {
+    boolean mayBeIn(Plan plan) {
         TargetSnapshot to = plan.to();
         Set<Path> removed = Set.copyOf(plan.removed());
         List<Path> places = plan.places().stream()
@@ -33,13 +30,13 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
                 .distinct()
                 .toList();
         if (places.isEmpty()
-                || DevicePlanner.writesUnread(context)
-                || (context.sent().confirmed().isEmpty() && !plan.restoration().hasImport())) {
+                || state.policy().writesUnread()
+                || (state.sent().confirmed().isEmpty() && !plan.restoration().hasImport())) {
             return false;
         }
-        var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
+        var hashed = reads.hashed(state.policy());
         Set<Path> lost = Set.copyOf(places);
-        PresentTree present = optional.read(() -> plan.isWhole() ? reads.whole(to) : reads.beforeWriting(places, to))
+        PresentTree present = reads.optional(() -> plan.isWhole() ? reads.whole(to) : reads.beforeWriting(places, to))
                 .orElse(null);
         if (present == null || places.stream().anyMatch(present::hasAttribute)) {
             return true;
@@ -51,7 +48,7 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
     }
 
     private boolean isOurs(Violation node, Plan plan) {
-        return context.memory().knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
+        return state.memory().knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
                 || plan.from().stream()
                         .anyMatch(one -> Nodes.instance(one.model(), node.path())
                                 .filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF
@@ -85,7 +82,7 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
         for (TargetSnapshot earlier : plan.from()) {
             if (!earlier.model().equals(plan.to().model())) {
                 // Only the earlier model knows the lists that a migration drops.
-                requireUndoable(plan, earlier, new DeviceReads(backend));
+                requireUndoable(plan, earlier, reads.again());
             }
         }
     }
@@ -105,7 +102,7 @@ record SkippedNodes(BackendContext context, Backend backend, DeviceReads reads) 
             PresentTree present = reads.ofList(PathResolver.logged(to.model(), leaving.getKey()), to)
                     .orElse(null);
             if (present != null) {
-                var list = new ListOnDevice(to.model(), leaving.getKey(), present, context.memory());
+                var list = new ListOnDevice(to.model(), leaving.getKey(), present, state.memory());
                 list.requireNoSkippedAfter(leaving.getValue(), reads);
                 list.requireMovableAfter(leaving.getValue(), deleted, ours);
             }

@@ -202,7 +202,7 @@ public final class Reconciler {
             doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
-            doubt = context.correctsDrift()
+            doubt = context.policy().correctsDrift()
                             && context.records().deletions().paths().isEmpty()
                     ? doubt
                     : RECONNECTED;

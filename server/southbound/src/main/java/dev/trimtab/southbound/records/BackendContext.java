@@ -1,15 +1,13 @@
 package dev.trimtab.southbound.records;
 
 import dev.trimtab.claims.Claims;
-import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.core.transaction.RevisionMarks;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -19,8 +17,8 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -45,24 +43,26 @@ public record BackendContext(
         BackendRecords records,
         Overwritten overwritten,
         BiPredicate<TargetId, Path> environment) {
-    public DeviceMemory memory() {
-        return records.memory();
+    public ManagementPolicy policy() {
+        return ManagementPolicy.of(connection);
+    }
+
+    public DeliveryState state() {
+        return state(clock.instant());
+    }
+
+    public DeliveryState state(Instant now) {
+        return new DeliveryState(id, policy(), sent.with(lateSets, now), new StoredHistory(this), records, claims, path -> environment.test(id.target(), path));
     }
 
     /** Whether a difference is at a leaf that may have any value at the backend. */
     public boolean isEnvironment(Edit difference) {
-        return difference instanceof Edit.Put
-                && difference.before() != null
-                && environment.test(id.target(), difference.path());
+        return state().isEnvironment(difference);
     }
 
     /** The claims are unknown while a model that services need is being loaded. */
     public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
-        try {
-            return claims.apply(snapshot);
-        } catch (FailureException e) {
-            throw BackendUnavailableException.unfinished(e.failure().message());
-        }
+        return state().claimsOn(snapshot);
     }
 
     /** Whether the target has a revision that the backend has not confirmed. */
@@ -72,23 +72,8 @@ public record BackendContext(
         return !intended.equals(sent.confirmed().map(TargetSnapshot::revision));
     }
 
-    /** Whether a new session gets the whole configuration, unless the backend shows that it has it. */
-    public boolean correctsDrift() {
-        return connection.drift().policy() == Policy.CORRECT;
-    }
-
-    /** A configuration with the imports from this backend that have followed it. Those count as delivered. */
-    public TargetSnapshot withImports(TargetSnapshot configuration) {
-        TargetSnapshot now =
-                targets.find(configuration.target()).map(TargetView::snapshot).orElse(configuration);
-        return Nodes.written(
-                configuration,
-                log.between(Optional.of(configuration.revision()), now, Map.of()).stream()
-                        .filter(change -> change.isImportAt(id)
-                                && change.change()
-                                        .model()
-                                        .equals(configuration.model().id()))
-                        .flatMap(change -> change.edits().stream())
-                        .toList());
+    /** Whether a configuration's model comes with the server. */
+    public boolean isIncluded(TargetSnapshot configuration) {
+        return Nodes.at(targets.require(TargetId.SYSTEM).snapshot(), ModelCatalog.entry(configuration.model().id())).isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -183,5 +184,10 @@ public final class SentRevisions {
         next.confirmed = confirmed;
         next.originals.putAll(originals);
         return next;
+    }
+
+    /** Its present content as a value. */
+    synchronized DeliveryState.Sent with(LateSets late, Instant now) {
+        return new DeliveryState.Sent(confirmed(), snapshots(), late.remembered(), late.due(now));
     }
 }

@@ -1,0 +1,74 @@
+package dev.trimtab.southbound.records;
+
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * All that the server knows of one backend at one moment. Plans, previews, read-backs and comparisons are functions of this and of
+ * what the device shows, and need no server, thread or clock. Source: ADR 147.
+ *
+ * @param environment selects the leaves that may have any value at the backend
+ */
+public record DeliveryState(
+        BackendId id,
+        ManagementPolicy policy,
+        Sent sent,
+        BackendHistory history,
+        BackendRecords records,
+        Function<TargetSnapshot, Claims> claims,
+        Predicate<Path> environment) {
+
+    /**
+     * The configurations of which the backend may have something.
+     *
+     * @param snapshots the confirmed one and those sent since, the oldest first
+     * @param late those of the Sets that got no answer
+     * @param due those of them that are to be repaired now
+     */
+    public record Sent(
+            Optional<TargetSnapshot> confirmed, List<TargetSnapshot> snapshots, List<TargetSnapshot> late, List<TargetSnapshot> due) {
+        /** Whether the backend may have got a revision, alone or within a later one. */
+        public boolean mayHave(Revision revision) {
+            return !snapshots.isEmpty() && snapshots.getLast().revision().compareTo(revision) >= 0;
+        }
+    }
+
+    public DeviceMemory memory() {
+        return records.memory();
+    }
+
+    /** Whether a difference is at a leaf that may have any value at the backend. */
+    public boolean isEnvironment(Edit difference) {
+        return difference instanceof Edit.Put && difference.before() != null && environment.test(difference.path());
+    }
+
+    /** The claims are unknown while a model that services need is being loaded. */
+    public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
+        try {
+            return claims.apply(snapshot);
+        } catch (FailureException e) {
+            throw BackendUnavailableException.unfinished(e.failure().message());
+        }
+    }
+
+    /** A configuration with the imports from this backend that have followed it. Those count as delivered. */
+    public TargetSnapshot withImports(TargetSnapshot configuration) {
+        return Nodes.written(
+                configuration,
+                history.after(configuration).stream()
+                        .filter(change -> change.isImportAt(id) && change.change().model().equals(configuration.model().id()))
+                        .flatMap(change -> change.edits().stream())
+                        .toList());
+    }
+}

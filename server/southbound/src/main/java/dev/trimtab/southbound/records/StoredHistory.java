@@ -1,0 +1,40 @@
+package dev.trimtab.southbound.records;
+
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The {@link BackendHistory} in the server's store. Calls block. */
+record StoredHistory(BackendContext context) implements BackendHistory {
+    @Override
+    public Stream<LoggedChange> before(long transaction) {
+        return context.log().before(context.id().target(), transaction);
+    }
+
+    @Override
+    public List<LoggedChange> after(TargetSnapshot configuration) {
+        TargetSnapshot now = context.targets().find(configuration.target()).map(TargetView::snapshot).orElse(configuration);
+        return context.log().between(Optional.of(configuration.revision()), now, Map.of());
+    }
+
+    @Override
+    public Optional<List<Overwritten.Node>> overwritten(Revision revision) {
+        return context.overwritten().by(context.id(), revision);
+    }
+
+    @Override
+    public boolean wasApplied(long transaction) {
+        return context.results().noted(transaction, context.id()).filter(result -> result.status() == TargetResult.Status.APPLIED).isPresent();
+    }
+
+    @Override
+    public boolean hasForgottenUndo(Revision from, List<LoggedChange> changes, TargetSnapshot to) {
+        Revision last = changes.isEmpty() ? to.revision() : context.log().previous(to.target(), changes.getFirst().revision());
+        return context.marks().hasUndo(to.target(), from, last);
+    }
+}

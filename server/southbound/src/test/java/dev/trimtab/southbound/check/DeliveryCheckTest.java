@@ -1,0 +1,65 @@
+package dev.trimtab.southbound.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.core.target.ConnectionSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The exhaustive check of delivery to a device. See docs/concepts/delivery-check.md. */
+class DeliveryCheckTest {
+    @Test
+    @Tag("rare")
+    void everySequenceOfFourStepsKeepsTheRules() {
+        assertThat(check(Integer.getInteger("trimtab.check.length", 4))).isGreaterThan(100_000);
+    }
+
+    @Test
+    @Tag("thorough")
+    void everySequenceOfFiveStepsKeepsTheRules() {
+        assertThat(check(5)).isGreaterThan(1_000_000);
+    }
+
+    /** The shortest sequences that have done harm. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ORDERED_LIST    | REPORT | false | import, colleague -rule[a], change rule[a]/action=drop, undo 2
+            ORDERED_LIST    | CORRECT | false | import, colleague -rule[a], change rule[a]/action=drop, undo 2
+            READABLE_SECRET | REPORT | false | change access/token=u, undo 1
+            READABLE_SECRET | REPORT | false | import, colleague access/admin[.=c], change access/admin[.=u], undo 2
+            LEAF_LIST       | REPORT | false | import, colleague search[.=c], service search[.=s], service search[.=s]
+            LEAF            | REPORT | true  | import, undo 1, correct
+            DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
+            """)
+    void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
+        assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps)).endsWith("\n");
+    }
+
+    /** Returns the number of sequences. */
+    private static long check(int length) {
+        Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));
+        List<String> stories = new ArrayList<>();
+        long sequences = 0;
+        long executed = 0;
+        for (Shape shape : Shape.values()) {
+            for (Setting setting : Setting.ALL) {
+                if (wanted.matcher(shape + " " + setting).find()) {
+                    var explorer = new Explorer(shape, setting);
+                    explorer.explore(length);
+                    explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
+                    sequences += explorer.sequences;
+                    executed += explorer.executed;
+                }
+            }
+        }
+        stories.forEach(System.err::println);
+        System.err.printf("%d sequences of up to %d steps; %d steps were executed%n", sequences, length, executed);
+        assertThat(stories.stream().map(story -> story.lines().findFirst().orElseThrow())).as("the log has each step").isEmpty();
+        return sequences;
+    }
+}

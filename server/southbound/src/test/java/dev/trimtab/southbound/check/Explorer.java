@@ -1,0 +1,127 @@
+package dev.trimtab.southbound.check;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tries every sequence of steps at one shape up to a length, the shortest first. Equal states are merged. */
+final class Explorer {
+    private final Shape shape;
+    private final Setting setting;
+
+    /** The shortest sequence for each broken rule. A sequence ends where it breaks one. */
+    final Map<String, String> findings = new TreeMap<>();
+
+    private final Map<String, Told.State> states = new HashMap<>();
+
+    /** Whether a last step is possible. Only an undo depends on the history, so the others are tried once for each present state. */
+    private final Map<String, Boolean> lastSteps = new HashMap<>();
+
+    long sequences;
+    long executed;
+
+    /** The state after some steps. */
+    record World(SimulatedServer server, Judge judge, Judge.Scene scene, String key, List<Step> steps, Told told) {}
+
+    Explorer(Shape shape, Setting setting) {
+        this.shape = shape;
+        this.setting = setting;
+    }
+
+    World start() {
+        var server = new SimulatedServer(shape.device(), setting);
+        var world = new World(server, new Judge(setting), scene(server, server.key()), "", List.of(), new Told("", false, "", "", ""));
+        return setting.isExclusive() ? next(world, new Step(Step.Kind.IMPORT, "")).orElseThrow() : world;
+    }
+
+    void explore(int length) {
+        List<Step> steps = shape.steps(length);
+        Multiset<String> counts = HashMultiset.create(List.of(""));
+        Map<String, World> level = Map.of("", start());
+        for (int left = length - 1; left >= 0; left--) {
+            Multiset<String> nextCounts = HashMultiset.create();
+            Map<String, World> nextLevel = new LinkedHashMap<>();
+            for (Map.Entry<String, World> from : level.entrySet()) {
+                int count = counts.count(from.getKey());
+                for (Step step : steps) {
+                    if (left == 0) {
+                        sequences += !step.kind().isFault() && tryLast(from.getValue(), step) ? count : 0;
+                        continue;
+                    }
+                    World next = tried(from.getValue(), step).orElse(null);
+                    if (next != null) {
+                        String key = next.key() + next.server().historyKey() + next.judge().historyKey();
+                        nextLevel.putIfAbsent(key, next);
+                        nextCounts.add(key, count);
+                        sequences += count;
+                    }
+                }
+            }
+            level = nextLevel;
+            counts = nextCounts;
+        }
+    }
+
+    private boolean tryLast(World from, Step step) {
+        return step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE
+                ? tried(from, step).isPresent()
+                : lastSteps.computeIfAbsent(from.key() + step, _ -> tried(from, step).isPresent());
+    }
+
+    private Optional<World> tried(World from, Step step) {
+        try {
+            return next(from, step);
+        } catch (RuntimeException e) {
+            String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
+            findings.putIfAbsent(rule, Stream.concat(from.steps().stream(), Stream.of(step)).map(Step::toString).collect(Collectors.joining(", ")));
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if the step is not possible. */
+    Optional<World> next(World from, Step step) {
+        return unjudged(from, step).map(next -> {
+            next.judge().judge(step, from.scene(), next.told(), next.scene());
+            return new World(next.server(), next.judge(), next.scene(), next.key() + next.judge().key(), next.steps(), next.told());
+        });
+    }
+
+    Optional<World> unjudged(World from, Step step) {
+        var server = new SimulatedServer(from.server());
+        return server.take(step).map(told -> {
+            executed++;
+            String key = server.key();
+            return new World(server, new Judge(from.judge()), scene(server, key), key, Stream.concat(from.steps().stream(), Stream.of(step)).toList(), told);
+        });
+    }
+
+    private Judge.Scene scene(SimulatedServer server, String key) {
+        return new Judge.Scene(server.configuration(), server.device(), server.transactions(), states.computeIfAbsent(key, _ -> server.look()));
+    }
+
+    /** Tells a sequence step by step. A broken rule comes last, without a line break. */
+    String story(String steps) {
+        var story = new StringBuilder(shape + " (" + setting + "): " + steps + "\n");
+        World world = start();
+        try {
+            for (Step step : Lists.newArrayList(Iterables.skip(Step.parse(steps), world.steps().size()))) {
+                World shown = unjudged(world, step).orElseThrow();
+                story.append("  ").append(step).append(": ").append(shown.told()).append("\n    ").append(shown.scene()).append('\n');
+                world = next(world, step).orElseThrow();
+            }
+        } catch (RuntimeException e) {
+            story.append("  ").append(e instanceof Judge.Verdict ? e.getMessage() : Throwables.getStackTraceAsString(e));
+        }
+        return story.toString();
+    }
+}

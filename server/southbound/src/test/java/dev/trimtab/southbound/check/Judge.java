@@ -1,0 +1,302 @@
+package dev.trimtab.southbound.check;
+
+import dev.trimtab.core.target.ConnectionSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges each step by the device, by the configuration and by what the user was told. It knows nothing of the planner.
+ * docs/concepts/delivery-check.md has the six rules, whose numbers begin each verdict. Not thread-safe.
+ */
+public final class Judge {
+    private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");
+    private static final Pattern RETURNS = Pattern.compile("(?m)^\\+ (\\S+) \"(\\w+)\" returns");
+    private static final String RULES = "/box/rule";
+
+    private final Setting setting;
+
+    /** By the numbers of the transactions: the imports and their undos. */
+    private final Set<Integer> imports;
+
+    /** What each transaction that was sent by itself has done to the device. */
+    private final Map<Integer, Effect> effects;
+
+    /** The transactions that the device has not confirmed. */
+    private final List<Waiting> waiting;
+
+    private Step.@Nullable Kind fault;
+    private boolean isAllImported;
+
+    /** What anybody can see between two steps. */
+    public record Scene(Values configuration, Values device, int transactions, Told.State state) {}
+
+    private record Effect(Values before, Values after, boolean wasRead) {}
+
+    /** @param undone the number of the transaction that it takes back; 0 for none */
+    private record Waiting(int number, int undone, boolean isImport, Values before, Values after, String preview) {}
+
+    /** A broken rule. */
+    public static final class Verdict extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final String rule;
+
+        private Verdict(String rule, String detail) {
+            super(rule + ": " + detail, null, false, false);
+            this.rule = rule;
+        }
+
+        String rule() {
+            return rule;
+        }
+    }
+
+    public Judge(Setting setting) {
+        this.setting = setting;
+        this.imports = new TreeSet<>();
+        this.effects = new TreeMap<>();
+        this.waiting = new ArrayList<>();
+    }
+
+    Judge(Judge other) {
+        this.setting = other.setting;
+        this.imports = new TreeSet<>(other.imports);
+        this.effects = new TreeMap<>(other.effects);
+        this.waiting = new ArrayList<>(other.waiting);
+        this.fault = other.fault;
+        this.isAllImported = other.isAllImported;
+    }
+
+    /** All that matters to a step that is no undo. */
+    String key() {
+        return isAllImported + (waiting.isEmpty() ? "" : waiting + historyKey());
+    }
+
+    String historyKey() {
+        return imports + " " + effects;
+    }
+
+    /** @throws Verdict if the step breaks a rule */
+    public void judge(Step step, Scene before, Told told, Scene after) {
+        if (step.kind().isFault()) {
+            fault = step.kind();
+            return;
+        }
+        if (step.kind() != Step.Kind.COLLEAGUE) {
+            note(step, before, told, after);
+            new Round(step, before, told, after).judge();
+            if (!Set.of("", "pending", "refused", Told.DENIED).contains(told.status())) {
+                waiting.clear();
+            }
+            fault = null;
+        }
+        judgeState(after);
+    }
+
+    private void note(Step step, Scene before, Told told, Scene after) {
+        int undone = step.kind() == Step.Kind.UNDO ? Integer.parseInt(step.argument()) : 0;
+        boolean isImport = imports.contains(undone) || step.kind().compareTo(Step.Kind.IMPORT) >= 0;
+        if (after.transactions() > before.transactions()) {
+            int number = after.transactions();
+            // To delete a service's instance is to undo it.
+            if (step.kind() == Step.Kind.SERVICE && after.configuration().nodes().size() < before.configuration().nodes().size()) {
+                undone = -1;
+            }
+            waiting.add(new Waiting(step.kind() == Step.Kind.SERVICE ? -1 : number, undone, isImport, before.configuration().hashed(), after.configuration().hashed(), told.preview()));
+            if (isImport) {
+                imports.add(number);
+            }
+        }
+        if (step.kind() == Step.Kind.IMPORT && !told.status().equals(Told.DENIED)) {
+            isAllImported = true;
+        } else if (imports.contains(undone)) {
+            isAllImported = false;
+        }
+    }
+
+    private void judgeState(Scene scene) {
+        Values configuration = scene.configuration().hashed();
+        Values device = scene.device();
+        if (scene.state().sync().equals("in-sync")) {
+            for (String node : configuration.differences(device)) {
+                String implied = Values.DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1));
+                boolean showsDefault = implied != null && Values.entryAround(node).map(configuration::has).orElse(true);
+                String shown = configuration.has(node) || !showsDefault ? configuration.get(node) : implied;
+                require(
+                        Objects.equals(shown, device.has(node) ? device.get(node) : implied)
+                                || !(configuration.has(node) || setting.isExclusive() || (showsDefault && isAllImported)),
+                        configuration.has(node) ? "5 in-sync, but the device differs" : "5 in-sync, but the device has more", node);
+            }
+            require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", RULES);
+        }
+        String message = scene.state().message();
+        require(!scene.state().sync().equals("refused") || message.contains("is locked") || message.matches("(?s).*(ndo|--correct).*"), "6 a refusal without advice", message);
+    }
+
+    private static void require(boolean holds, String rule, String detail) {
+        if (!holds) {
+            throw new Verdict(rule, detail);
+        }
+    }
+
+    /** Whether a text has the path of a node, or of an entry, list or inner container around it. */
+    private static boolean names(String text, String node) {
+        return PATH.matcher(text).results().anyMatch(path -> Values.isWithin(node, path.group()));
+    }
+
+    /** One step of the server, with all the transactions that it may have sent. */
+    private final class Round {
+        private final Step step;
+        private final Scene before;
+        private final Told told;
+        private final Scene after;
+        private final Values had;
+        private final Values has;
+        private final Values wanted;
+        private final String said;
+        private final boolean isUnread = fault == Step.Kind.FAILED_READ;
+
+        /** Whether the configuration may be written as a whole. What that overwrites is named, unless a fault has prevented that. */
+        private final boolean corrects;
+
+        /** The nodes that the waiting changes are about. */
+        private final Set<String> changed = new TreeSet<>();
+
+        Round(Step step, Scene before, Told told, Scene after) {
+            this.step = step;
+            this.before = before;
+            this.told = told;
+            this.after = after;
+            this.had = before.device();
+            this.has = after.device();
+            this.wanted = after.configuration().hashed();
+            this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview() + "\n" + told.message() + "\n" + told.audit();
+            this.corrects = step.kind() == Step.Kind.CORRECT || step.kind() == Step.Kind.FORCE || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
+            waiting.stream().filter(one -> !one.isImport()).forEach(one -> changed.addAll(one.before().differences(one.after())));
+        }
+
+        void judge() {
+            had.differences(has).forEach(this::judgeWrite);
+            judgeOrder();
+            judgeAnswer();
+            judgeAdvice();
+            if (waiting.size() == 1 && !waiting.getFirst().isImport() && !Set.of("", "refused").contains(told.status())) {
+                Waiting only = waiting.getFirst();
+                boolean isFirstTry = after.transactions() > before.transactions();
+                Effect undone = effects.get(only.undone());
+                if (undone != null && isFirstTry) {
+                    judgeUndo(undone);
+                }
+                effects.remove(-1);
+                if (isFirstTry && told.audit().isEmpty() && only.undone() >= 0) {
+                    effects.put(only.number(), new Effect(had, has, !isUnread));
+                }
+            } else if (waiting.stream().anyMatch(one -> one.number() < 0)) {
+                effects.remove(-1);
+            }
+        }
+
+        private void judgeWrite(String node) {
+            boolean isAsWanted = Objects.equals(has.get(node), wanted.get(node));
+            boolean isUnlogged = corrects && fault != null && isAsWanted;
+            if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(isUnread && !corrects)) {
+                wanted.nodes().stream().filter(inner -> Values.isWithin(inner, node))
+                        .forEach(inner -> require(has.has(inner) || said.contains("- " + inner), "2 a part of an entry is created", inner));
+            }
+            if (names(said, node) || isUnlogged || isEmptied(node)) {
+                return;
+            }
+            boolean isOurs = waiting.stream().anyMatch(one -> Objects.equals(had.get(node), one.before().get(node)) || (one.after().has(node) && Objects.equals(had.get(node), one.after().get(node))));
+            require(isOurs || isUnread || fault == Step.Kind.LOST_ANSWER && !isPreviewed() || !had.has(node), "4 a colleague's value goes unnamed", node);
+            require((isAsWanted && changed.contains(node)) || (isUnread && !has.has(node) && node.contains("/clock/")), "1 a write that no preview showed", node);
+        }
+
+        private boolean isPreviewed() {
+            return waiting.size() == 1 && after.transactions() > before.transactions();
+        }
+
+        /** Whether it is an entry that comes or goes with named nodes in it. */
+        private boolean isEmptied(String node) {
+            return Values.isEntry(node) && had.differences(has).stream().anyMatch(inner -> Values.isWithin(inner, node) && names(said, inner));
+        }
+
+        private void judgeOrder() {
+            boolean isReordered = waiting.stream().anyMatch(one -> !one.before().hasOrderOf(one.after()));
+            require(has.hasOrderOf(had) || (isReordered && has.hasOrderOf(wanted)) || names(said, RULES) || (corrects && fault != null), "1 a move that no preview showed", RULES);
+            boolean hasReturned = has.rules().stream().anyMatch(rule -> !had.has(rule) && wanted.has(rule));
+            require(!hasReturned || !had.hasOrderOf(wanted) || has.hasOrderOf(wanted) || isUnread || names(said, RULES), "2 an entry is not in its place", RULES);
+        }
+
+        private void judgeAnswer() {
+            boolean isRefused = told.status().equals("refused");
+            require(!(isRefused || told.status().equals(Told.DENIED)) || has.equals(had), "1 a refused step has written", told.message());
+            if (step.kind().compareTo(Step.Kind.IMPORT) < 0 && fault != Step.Kind.REFUSAL && before.state().sync().matches("in-sync|drifted")) {
+                require(isRefused == told.foreseesRefusal(), "1 the preview is wrong about a refusal", told.message());
+                // An entry is moved by writing it again, and a service's values are sent together with those of others.
+                require(!isRefused || !isUnread || told.message().matches(".*(order|values) of .* cannot be changed.*"), "4 a failed read blocks a change", told.message());
+            }
+            if (told.status().equals("applied")) {
+                changed.forEach(node -> require(Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node), "5 applied, but the device differs", node));
+                RETURNS.matcher(told.preview()).results().forEach(line -> require(line.group(2).equals(has.get(line.group(1))), "1 a value does not return", line.group()));
+            }
+        }
+
+        /** Whether the device keeps what it had before any of the waiting changes, and the configuration does not have either. */
+        private boolean isKept(String node) {
+            Effect undone = effects.get(waiting.getLast().undone());
+            return Objects.equals(had.get(node), has.get(node))
+                    && (waiting.size() > 1 || (undone != null && undone.before().has(node)) || (Values.isEntry(node) && has.nodes().stream().anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
+        }
+
+        private void judgeUndo(Effect undone) {
+            String warnings = told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n" + told.audit();
+            for (String node : undone.before().differences(undone.after())) {
+                boolean isUntouched = Objects.equals(had.get(node), undone.after().get(node));
+                if (!isUntouched || names(warnings, node) || isUnread || !isSurrounded(node, undone)) {
+                    continue;
+                }
+                if (undone.wasRead()) {
+                    require(Objects.equals(has.get(node), undone.before().get(node)), "3 an undo does not restore", node);
+                } else {
+                    require(has.has(node) || !had.has(node) || !undone.before().has(node), "3 an undo deletes what was not read", node);
+                }
+            }
+            require(!undone.wasRead() || isUnread || !had.rules().equals(undone.after().rules()) || has.hasOrderOf(undone.before()) || names(warnings, RULES), "3 an undo does not restore the order", RULES);
+        }
+
+        /** Whether the entry or the choice around a node is as the change left it. */
+        private boolean isSurrounded(String node, Effect undone) {
+            String around = Values.isEntry(node) ? node : node.substring(0, node.lastIndexOf('/'));
+            return around.equals("/box") || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
+        }
+
+        private void judgeAdvice() {
+            require(step.kind() == Step.Kind.FORCE || !changed.isEmpty() || 2 * had.nodes().stream().filter(node -> !has.has(node)).count() <= had.nodes().size(), "6 a correction deletes most of the device", has.toString());
+            String advice = before.state().message();
+            boolean isAdvised = switch (step.kind()) {
+                case CORRECT, FORCE -> advice.contains("--correct");
+                case ADOPT -> advice.contains("--adopt") && told.preview().isEmpty() && !before.state().sync().equals("refused");
+                case UNDO -> advice.contains("ndo") && waiting.size() == 2 && waiting.getLast().undone() == waiting.getFirst().number();
+                case TIMER -> advice.contains("is locked");
+                default -> false;
+            };
+            if (!isAdvised || fault != null) {
+                return;
+            }
+            boolean hasMoreAdvice = told.status().equals(Told.DENIED) && step.kind() == Step.Kind.CORRECT && told.message().contains("--");
+            String sync = after.state().sync();
+            boolean isOver = step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER
+                    ? !sync.equals("refused") || !after.state().message().equals(advice)
+                    : sync.equals("in-sync") || sync.equals("pending");
+            require(isOver || hasMoreAdvice, "6 the advice does not help", advice + " -> " + after.state());
+        }
+    }
+}

@@ -1,0 +1,401 @@
+package dev.trimtab.southbound.check;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.ReadBack;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.check.Configurations.Version;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.driver.DevicePreview;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Known;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.BackendHistory;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.records.Overwritten;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One target and its device. It calls the real planner, preview, read-back, comparison and import in the order of the reconciler and
+ * the drift check, but without threads, so that it can be copied at each step.
+ */
+final class SimulatedServer implements BackendHistory {
+    private static final BackendId ID = BackendId.of(Configurations.TARGET);
+    private static final Principal USER = TestServer.ADMIN;
+
+    private final ManagementPolicy policy;
+    private final MapRecords store;
+
+    /** The index is the revision. */
+    private final List<Version> log;
+
+    private final Map<Revision, Optional<List<Overwritten.Node>>> saved;
+    private final NavigableSet<Integer> sent;
+    private final Map<Integer, TargetSnapshot> late;
+    private Values values;
+    private Step.@Nullable Kind fault;
+    private Known known;
+    private int confirmed;
+    private String refusal = "";
+    private boolean isHeld;
+    private boolean isLateSetDue;
+
+    /** The correction that waits for the device. */
+    private Step.@Nullable Kind correction;
+
+    // What follows belongs to one step.
+    private CheckDevice device;
+    private BackendRecords records;
+    private String status = "";
+    private String message = "";
+    private String audit = "";
+
+    SimulatedServer(Values values, Setting setting) {
+        this.policy = new ManagementPolicy(new ConnectionSettings.Drift(setting.policy(), Duration.ofMinutes(5)), setting.isExclusive(), ConnectionSettings.Messages.UNBOUNDED);
+        this.store = new MapRecords(new TreeMap<>());
+        this.log = new ArrayList<>(List.of(Configurations.first()));
+        this.saved = new HashMap<>();
+        this.sent = new TreeSet<>(Set.of(0));
+        this.late = new TreeMap<>();
+        this.values = values;
+        this.known = Known.confirmed(now());
+        this.device = new CheckDevice(values, null);
+        this.records = new BackendRecords(store, ID);
+    }
+
+    SimulatedServer(SimulatedServer other) {
+        this.policy = other.policy;
+        this.store = other.store.copy();
+        this.log = new ArrayList<>(other.log);
+        this.saved = new HashMap<>(other.saved);
+        this.sent = new TreeSet<>(other.sent);
+        this.late = new TreeMap<>(other.late);
+        this.values = other.values;
+        this.fault = other.fault;
+        this.known = other.known;
+        this.confirmed = other.confirmed;
+        this.refusal = other.refusal;
+        this.isHeld = other.isHeld;
+        this.isLateSetDue = other.isLateSetDue;
+        this.correction = other.correction;
+        this.device = other.device;
+        this.records = other.records;
+    }
+
+    Values device() {
+        return values;
+    }
+
+    Values configuration() {
+        return log.getLast().values();
+    }
+
+    int transactions() {
+        return log.size() - 1;
+    }
+
+    /** All that matters to a step that is no undo. */
+    String key() {
+        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null) + known.isBehindBacklog() + store.key()
+                + late.values().stream().map(Configurations::values).toList() + log.get(confirmed).key()
+                + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
+    }
+
+    String historyKey() {
+        return log.stream().map(one -> one.key() + one.change().lineage().text() + saved.get(one.snapshot().revision())).collect(Collectors.joining());
+    }
+
+    /** Empty if the step is not possible, or the kernel refuses it. */
+    Optional<Told> take(Step step) {
+        if (step.kind() == Step.Kind.COLLEAGUE) {
+            Values before = values;
+            values = values.edited(step.argument()).hashed();
+            return Optional.of(told("", false)).filter(_ -> values.isValid() && !values.equals(before));
+        }
+        if (step.kind().isFault()) {
+            boolean isFree = fault == null;
+            fault = step.kind();
+            return Optional.of(told("", false)).filter(_ -> isFree);
+        }
+        connect(fault);
+        Optional<Told> told = carryOut(step);
+        values = device.values();
+        fault = null;
+        return told;
+    }
+
+    private void connect(Step.@Nullable Kind with) {
+        device = new CheckDevice(values, with);
+        records = new BackendRecords(store, ID);
+        status = message = audit = "";
+    }
+
+    private Optional<Told> carryOut(Step step) {
+        Version now = log.getLast();
+        return switch (step.kind()) {
+            case CHANGE -> Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE).map(this::commit);
+            case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
+            case UNDO -> Optional.of(Integer.parseInt(step.argument())).filter(number -> number < log.size())
+                    .flatMap(number -> Configurations.undo(now, log.get(number))).map(this::commit);
+            case IMPORT -> importAll();
+            case ADOPT -> adopt();
+            case CORRECT, FORCE -> correct(step.kind());
+            case TIMER -> Optional.of(timer());
+            case RESTART -> Optional.of(restart());
+            default -> throw new IllegalArgumentException(step.toString());
+        };
+    }
+
+    private Told told(String preview, boolean foreseesRefusal) {
+        return new Told(preview, foreseesRefusal, status, message, audit);
+    }
+
+    private Told commit(Version next) {
+        List<BackendPreview> previews = preview(next.change().change());
+        log.add(next);
+        deliver();
+        return told(previews.stream().map(BackendPreview::text).collect(Collectors.joining("\n")), previews.stream().anyMatch(one -> one.outcome() == BackendPreview.Outcome.REFUSED));
+    }
+
+    private List<BackendPreview> preview(TargetChange change) {
+        try {
+            return isHeld ? List.of(BackendPreview.unknown(ID, "held")) : new DevicePreview(planner(), change, now()).all(_ -> List.of());
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return List.of(BackendPreview.unknown(ID, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Optional<Told> importAll() {
+        try {
+            DeviceConfiguration found = DeviceConfiguration.of(now(), planner().reads(), state(), false).beside(Configurations.claims(now()), now());
+            return takeOver(ImportPlan.of(found, now(), List.of()).operations(), "");
+        } catch (BackendRefusedException | BackendUnavailableException | FailureException e) {
+            return Optional.of(new Told("", false, Told.DENIED, String.valueOf(e.getMessage()), ""));
+        }
+    }
+
+    private Optional<Told> adopt() {
+        return compare().map(SimulatedServer::drift).filter(drift -> drift.count() > 0)
+                .flatMap(drift -> takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(drift.edits())));
+    }
+
+    private Optional<Told> takeOver(List<Operation> operations, String remark) {
+        return Configurations.takeOver(log.getLast(), operations).map(next -> {
+            log.add(next);
+            deliver();
+            return told(remark, false);
+        });
+    }
+
+    private static Drift drift(Observed.Compared found) {
+        return new Drift(Instant.EPOCH, found.edits(), found.edits().size(), found.unfit(), found.leftovers(), found.additions(), found.unknown(), found.orders(), found.hasLostMost());
+    }
+
+    private Optional<Told> correct(Step.Kind kind) {
+        if (kind == Step.Kind.FORCE) {
+            return Optional.empty();
+        }
+        String preview = compare().stream().flatMap(found -> found.edits().stream()).map(edit -> "! " + edit.path()).collect(Collectors.joining("\n"));
+        isHeld = false;
+        correction = kind;
+        deliver();
+        return Optional.of(told(preview, false));
+    }
+
+    private Told timer() {
+        isLateSetDue = !late.isEmpty();
+        if (confirmed < transactions() || correction != null || isLateSetDue || known.applied() == null) {
+            deliver();
+        }
+        check();
+        return told("", false);
+    }
+
+    private Told restart() {
+        late.clear();
+        isLateSetDue = false;
+        correction = null;
+        TargetSnapshot given = log.get(confirmed).snapshot();
+        boolean isSame = sent.size() == 1 && planner().observe(given, false, null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(false).isEmpty();
+        known = Known.NOTHING.found(isSame ? given : null);
+        deliver();
+        return told("", false);
+    }
+
+    /** The periodic drift check. */
+    private void check() {
+        Observed.Compared found = compare().orElse(null);
+        if (found == null || isHeld) {
+            return;
+        }
+        if (policy.correctsDrift() && !found.correctable(false).isEmpty()) {
+            correction = Step.Kind.TIMER;
+            deliver();
+        } else if (policy.adoptsDrift() && !found.hasLostMost()) {
+            Drift drift = drift(found);
+            var _ = takeOver(drift.adoption(now(), drift.edits().stream().filter(edit -> !found.returned().contains(edit.path())).toList()), "");
+        }
+    }
+
+    private Optional<Observed.Compared> compare() {
+        return (isHeld || sent.size() == 1) && planner().observe(log.get(confirmed).snapshot(), isHeld, null) instanceof Observed.Compared found
+                ? Optional.of(found) : Optional.empty();
+    }
+
+    /** The state after {@code trimtab drift}, when the device has no fault. */
+    Told.State look() {
+        var copy = new SimulatedServer(this);
+        copy.connect(null);
+        Observed.Compared found = copy.compare().orElse(null);
+        boolean differs = found != null && !found.edits().isEmpty();
+        if (isHeld && differs) {
+            return new Told.State("held", "--adopt or --correct");
+        }
+        if (!refusal.isEmpty()) {
+            return new Told.State("refused", refusal);
+        }
+        if (found == null || confirmed < transactions() || !late.isEmpty()) {
+            return new Told.State("pending", "");
+        }
+        return differs ? new Told.State("drifted", "--adopt or --correct") : new Told.State(found.unknown().isEmpty() ? "in-sync" : "not-verified", "");
+    }
+
+    /** One round of the reconciler. */
+    private void deliver() {
+        if (isHeld && compare().filter(found -> found.edits().isEmpty()).isEmpty()) {
+            status = "pending";
+            return;
+        }
+        known = isHeld ? known.found(null) : known;
+        isHeld = false;
+        List<LoggedChange> changes = after(log.get(confirmed).snapshot());
+        List<Backlog.Step> steps = changes.stream().map(one -> new Backlog.Step(one.revision(), one.transaction(), one.edits().stream().map(Edit::path).toList())).toList();
+        var waiting = new Backlog.Waiting(steps, now(), false, correction != null, correction == null || correction == Step.Kind.TIMER ? null : USER);
+        var goal = new Goal(now(), waiting, known.applied() != null && !known.isBehindBacklog() && correction == null && !isLateSetDue, known, Instant.EPOCH);
+        boolean isNew = !sent.contains(transactions());
+        try {
+            Plan plan = planner().plan(goal, changes, Configurations.claims(now()), true);
+            plan.restoration().savings().forEach(saving -> saved.put(saving.change().revision(), saving.nodes()));
+            if (plan.services() != null) {
+                plan.services().store(records.prior());
+            }
+            confirm(plan, changes, plan.change().isEmpty() ? Evidence.of(plan) : send(plan));
+        } catch (BackendRefusedException e) {
+            if (isNew) {
+                sent.remove(transactions());
+            }
+            known = known.refused();
+            status = "refused";
+            message = refusal = String.valueOf(e.getMessage());
+        } catch (BackendUnavailableException _) {
+            late.put(transactions(), now());
+            known = known.failed();
+            status = "pending";
+            refusal = "";
+        }
+    }
+
+    private Evidence send(Plan plan) throws BackendRefusedException, BackendUnavailableException {
+        sent.add(transactions());
+        var readBack = new ReadBack(state(), plan.reads());
+        ReadBack.Before before = readBack.before(plan);
+        device.set(plan.change());
+        try {
+            return readBack.after(plan, before);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void confirm(Plan plan, List<LoggedChange> changes, Evidence evidence) {
+        evidence.noteDeletions(plan, state());
+        isHeld = plan.releasesExclusive(state(), () -> changes);
+        late.replaceAll((_, one) -> plan.restoration().withoutReleased(one));
+        if (isLateSetDue) {
+            late.clear();
+        }
+        isLateSetDue = false;
+        confirmed = transactions();
+        sent.clear();
+        sent.add(confirmed);
+        known = Known.confirmed(now());
+        correction = null;
+        refusal = "";
+        status = evidence.status().word();
+        message += evidence.remark();
+        audit += plan.corrected().stream().map(edit -> edit.path() + " ").collect(Collectors.joining());
+    }
+
+    private TargetSnapshot now() {
+        return log.getLast().snapshot();
+    }
+
+    private DevicePlanner planner() {
+        return new DevicePlanner(state(), new DeviceReads(ID, device), 1);
+    }
+
+    private DeliveryState state() {
+        List<TargetSnapshot> unanswered = List.copyOf(late.values());
+        var held = new DeliveryState.Sent(Optional.of(log.get(confirmed).snapshot()), sent.stream().map(revision -> log.get(revision).snapshot()).toList(), unanswered, isLateSetDue ? unanswered : List.of());
+        return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
+    }
+
+    @Override
+    public Stream<LoggedChange> before(long transaction) {
+        return log.subList(1, log.size()).reversed().stream().map(Version::change).filter(one -> one.transaction() < transaction);
+    }
+
+    @Override
+    public List<LoggedChange> after(TargetSnapshot configuration) {
+        return log.stream().skip(configuration.revision().value() + 1).map(Version::change).toList();
+    }
+
+    @Override
+    public Optional<List<Overwritten.Node>> overwritten(Revision revision) {
+        return saved.getOrDefault(revision, Optional.of(List.of()));
+    }
+
+    @Override
+    public boolean wasApplied(long transaction) {
+        return transaction <= confirmed;
+    }
+
+    @Override
+    public boolean hasForgottenUndo(Revision from, List<LoggedChange> changes, TargetSnapshot to) {
+        return false;
+    }
+}

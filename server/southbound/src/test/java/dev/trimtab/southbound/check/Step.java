@@ -1,0 +1,47 @@
+package dev.trimtab.southbound.check;
+
+import com.google.common.base.Splitter;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * One step of a sequence.
+ *
+ * @param argument the edits, or the number of the transaction to undo, from 1
+ */
+public record Step(Kind kind, String argument) {
+    /** Those from {@link #IMPORT} on have no argument. A fault lasts for the server's next step. */
+    public enum Kind {
+        CHANGE,
+        COLLEAGUE,
+        /** Adds the instance, or deletes it if it exists. */
+        SERVICE,
+        UNDO,
+        IMPORT,
+        ADOPT,
+        CORRECT,
+        /** A correction that may delete most of the device. */
+        FORCE,
+        /** The retry of what waits, and the periodic drift check. */
+        TIMER,
+        RESTART,
+        REFUSAL,
+        FAILED_READ,
+        LOST_ANSWER;
+
+        public boolean isFault() {
+            return compareTo(REFUSAL) >= 0;
+        }
+    }
+
+    /** Parses steps as {@link #toString} writes them, with commas between them. */
+    public static List<Step> parse(String steps) {
+        return Splitter.on(", ").splitToStream(steps).map(step -> (step + " ").split(" ", 2))
+                .map(words -> new Step(Kind.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1].strip())).toList();
+    }
+
+    @Override
+    public String toString() {
+        return (kind.name().toLowerCase(Locale.ROOT) + " " + argument).strip();
+    }
+}

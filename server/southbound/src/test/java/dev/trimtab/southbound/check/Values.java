@@ -1,0 +1,211 @@
+package dev.trimtab.southbound.check;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A configuration of the model {@code shapes}, as a flat map that needs none of the server's code. Immutable.
+ *
+ * <p>A leaf has its text. An entry, a container with presence and a member of a leaf-list, such as {@code /box/search[.=a]}, have an
+ * empty text. Keys are only in the paths.
+ */
+public final class Values {
+    public static final Values NONE = new Values(new LinkedHashMap<>());
+    static final Map<String, String> DEFAULTS = Map.of("ttl", "64", "mtu", "1500");
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String RULES = "/box/rule";
+    private static final Map<String, String> MANDATORY = Map.of("/box/rule[", "/action", "/box/link[", "/kind");
+    private static final Map<String, String> OTHER_CASE = Map.of("/box/clock/city", "/box/clock/offset", "/box/clock/offset", "/box/clock/city");
+
+    private final SequencedMap<String, String> nodes;
+    private final String text;
+
+    private Values(SequencedMap<String, String> nodes) {
+        this.nodes = nodes;
+        this.text = new TreeMap<>(nodes) + " " + rules();
+    }
+
+    /** Parses nodes such as {@code port[a]/text=x search[.=b]}, below {@code /box}. */
+    static Values of(String nodes) {
+        return NONE.edited(nodes);
+    }
+
+    /** Makes edits: {@code PATH=TEXT}, {@code PATH} to create, {@code -PATH} to delete, and {@code ^PATH} to move a rule to the top. */
+    Values edited(String edits) {
+        var next = new LinkedHashMap<>(nodes);
+        for (String edit : Splitter.on(' ').omitEmptyStrings().split(edits)) {
+            String full = "/box/" + edit.replaceFirst("^[-^]", "").replaceAll("\\[(\\w+)]", "[name=$1]");
+            int equals = full.indexOf('=', full.lastIndexOf(']') + 1);
+            if (edit.startsWith("-")) {
+                next.keySet().removeIf(node -> isWithin(node, full));
+            } else if (edit.startsWith("^")) {
+                Optional.ofNullable(next.get(full)).ifPresent(entry -> next.putFirst(full, entry));
+            } else {
+                put(next, equals < 0 ? full : full.substring(0, equals), equals < 0 ? "" : full.substring(equals + 1));
+            }
+        }
+        return new Values(next);
+    }
+
+    private static void put(SequencedMap<String, String> nodes, String node, String value) {
+        entryAround(node).ifPresent(entry -> nodes.putIfAbsent(entry, ""));
+        nodes.remove(OTHER_CASE.get(node));
+        nodes.put(node, value);
+    }
+
+    Values without(Predicate<String> isLeftOut) {
+        var next = new LinkedHashMap<>(nodes);
+        next.keySet().removeIf(isLeftOut);
+        return new Values(next);
+    }
+
+    /** Merges RFC 7951 JSON at a path. A leaf-list gets just the new members. */
+    public Values merged(String path, String json) {
+        try {
+            var next = new LinkedHashMap<>(nodes);
+            merge(next, path.equals("/") ? "" : path, JSON.readTree(json));
+            return new Values(next);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(json, e);
+        }
+    }
+
+    private static void merge(SequencedMap<String, String> nodes, String path, JsonNode json) {
+        if (json.isArray()) {
+            nodes.keySet().removeIf(node -> node.startsWith(path + "[.="));
+            json.forEach(item -> merge(nodes, path + (item.isObject() ? "[name=" + item.path("name").asText() : "[.=" + item.asText()) + "]", item));
+        } else if (json.isObject()) {
+            if (isEntry(path)) {
+                nodes.putIfAbsent(path, "");
+            }
+            json.properties().forEach(child -> merge(nodes, path + "/" + child.getKey().replace("shapes:", ""), child.getValue()));
+        } else if (!path.endsWith("/name")) {
+            put(nodes, path, path.endsWith("]") ? "" : json.asText());
+        }
+    }
+
+    /** As a device keeps them: a password becomes its hash, and a hash stays. */
+    Values hashed() {
+        var next = new LinkedHashMap<>(nodes);
+        next.replaceAll((node, value) -> node.endsWith("/password") && !value.startsWith("$6$") ? "$6$" + value : value);
+        return new Values(next);
+    }
+
+    /** As RFC 7951 JSON. */
+    public String json() {
+        ObjectNode root = JSON.createObjectNode();
+        Map<String, ObjectNode> objects = new HashMap<>(Map.of("", root));
+        nodes.forEach((node, value) -> {
+            if (isEntry(node)) {
+                object(objects, node);
+                return;
+            }
+            int slash = node.lastIndexOf('/');
+            ObjectNode parent = object(objects, node.substring(0, slash));
+            if (node.endsWith("]")) {
+                parent.withArrayProperty(node.substring(slash + 1, node.lastIndexOf('['))).add(key(node));
+            } else {
+                parent.put(node.substring(slash + 1), value);
+            }
+        });
+        return root.toString();
+    }
+
+    private static ObjectNode object(Map<String, ObjectNode> objects, String path) {
+        ObjectNode found = objects.get(path);
+        if (found == null) {
+            int slash = path.lastIndexOf('/');
+            ObjectNode parent = object(objects, path.substring(0, slash));
+            found = path.endsWith("]")
+                    ? parent.withArrayProperty(path.substring(slash + 1, path.lastIndexOf('['))).addObject().put("name", key(path))
+                    : parent.putObject((slash == 0 ? "shapes:" : "") + path.substring(slash + 1));
+            objects.put(path, found);
+        }
+        return found;
+    }
+
+    private static String key(String member) {
+        return member.substring(member.lastIndexOf('=') + 1, member.length() - 1);
+    }
+
+    /** Whether a node is a list entry or a container with presence. */
+    static boolean isEntry(String node) {
+        return node.equals("/box/ntp") || (node.endsWith("]") && !node.contains("[.="));
+    }
+
+    static Optional<String> entryAround(String node) {
+        return Optional.of(node.substring(0, node.lastIndexOf('/'))).filter(Values::isEntry);
+    }
+
+    static boolean isWithin(String node, String top) {
+        return top.equals("/") || (node.startsWith(top) && (node.length() == top.length() || "/[".indexOf(node.charAt(top.length())) >= 0));
+    }
+
+    boolean isValid() {
+        return nodes.keySet().stream().filter(Values::isEntry).allMatch(entry -> MANDATORY.entrySet().stream()
+                .allMatch(list -> !entry.startsWith(list.getKey()) || nodes.containsKey(entry + list.getValue())));
+    }
+
+    @Nullable String get(String node) {
+        return nodes.get(node);
+    }
+
+    boolean has(String node) {
+        return nodes.containsKey(node);
+    }
+
+    Set<String> nodes() {
+        return Collections.unmodifiableSet(nodes.keySet());
+    }
+
+    /** The entries of the ordered list, in their order. */
+    List<String> rules() {
+        return nodes.keySet().stream().filter(node -> node.startsWith(RULES) && node.endsWith("]")).toList();
+    }
+
+    /** The nodes that only one has, or whose texts differ. */
+    Set<String> differences(Values other) {
+        return Sets.union(nodes.keySet(), other.nodes.keySet()).stream()
+                .filter(node -> !Objects.equals(get(node), other.get(node)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether the rules that both have are in the same order. */
+    boolean hasOrderOf(Values other) {
+        return rules().stream().filter(other::has).toList().equals(other.rules().stream().filter(this::has).toList());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Values values && text.equals(values.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}
