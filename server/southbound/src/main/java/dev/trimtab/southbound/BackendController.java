@@ -368,7 +368,7 @@ final class BackendController implements Controller {
 
     /** Gives the backend its configuration again, also if it is held. */
     void correct(Principal user, boolean freesValues) {
-        watch().ifPresentOrElse(drift -> drift.correct(user), () -> backlog.correct(user));
+        watch().ifPresentOrElse(drift -> drift.correct(user, false), () -> backlog.correct(user, false));
         hold.correct(freesValues);
         backlog.signal();
     }

@@ -402,7 +402,7 @@ public final class BackendService {
                 joined(
                         visible.view()
                                 .snapshot()
-                                .masked(joined(drift.notAdopted(edits), visible.isWhole() ? source.reason() : "")),
+                                .masked(joined(drift.notAdopted(visible.view().snapshot(), edits), visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
     }

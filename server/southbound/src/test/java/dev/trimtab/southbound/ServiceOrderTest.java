@@ -302,7 +302,7 @@ class ServiceOrderTest {
                 new PriorValues(server.store(), BackendId.of(BOX)),
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
                 List.of(),
-                new ChangePlanner.Options(false, Map.of(), true, List.of()));
+                new ChangePlanner.Options(false));
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

@@ -39,7 +39,9 @@ public final class ChangeSender {
     /** Stores what a plan overwrites. This comes before the revision is noted as sent: from then on, the backend may show our values. */
     public void save(Plan plan) throws BackendRefusedException, BackendUnavailableException {
         for (Replay.Saving saving : plan.restoration().savings()) {
-            context.overwritten().save(context.id(), saving.change(), saving.nodes());
+            if (saving.isNew()) {
+ context.overwritten().save(context.id(), saving.change(), saving.nodes());
+}
         }
         PriorState services = plan.services();
         if (services != null) {

@@ -7,12 +7,15 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,18 +25,18 @@ import java.util.stream.Stream;
  * @param unknown the nodes that it does not show, or whose values cannot be read
  * @param leftBehind the deleted nodes that it has, or may have
  * @param drifted the configured nodes at which it keeps its own value, or has got that back
+ * @param overwritten the nodes at which it had another value than the configuration
  * @param isUnread whether it could not be read back
  */
 public record Evidence(
         List<Path> differing,
         List<Path> unknown,
         Map<Path, LeftBehind> leftBehind,
-        List<Path> drifted,
-        boolean isUnread) {
+        List<Path> drifted, List<Path> overwritten, boolean isUnread) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
 
     public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
-        this(differing, unknown, leftBehind, List.of(), false);
+        this(differing, unknown, leftBehind, List.of(), List.of(), false);
     }
 
     /** What is known of a plan without reading the backend. */
@@ -43,7 +46,11 @@ public record Evidence(
                         && !Nodes.at(plan.to(), node).isEmpty())
                 .toList();
         return new Evidence(
-                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), false);
+                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), false);
+    }
+
+    static List<Path> overwritten(Plan plan) {
+        return plan.change().isEmpty() ? List.of() : plan.conflicts().stream().map(Overwritten.Node::path).distinct().toList();
     }
 
     public Evidence and(Evidence later) {
@@ -53,7 +60,7 @@ public record Evidence(
                 Stream.concat(differing.stream(), later.differing.stream()).toList(),
                 Stream.concat(unknown.stream(), later.unknown.stream()).toList(),
                 all,
-                Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
+                Stream.concat(drifted.stream(), later.drifted.stream()).toList(), Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
                 isUnread || later.isUnread);
     }
 
@@ -65,6 +72,7 @@ public record Evidence(
                 unknown.stream().filter(isTouched).toList(),
                 Maps.filterKeys(leftBehind, isTouched::test),
                 drifted.stream().filter(isTouched).toList(),
+ overwritten.stream().filter(node -> touched.stream().anyMatch(edit -> Nodes.overlap(node.parent(), edit) && (isTouched.test(node) || !node.parent().isRoot()))).toList(),
                 isUnread);
     }
 
@@ -100,14 +108,20 @@ public record Evidence(
         if (!drifted.isEmpty()) {
             parts.add("the device keeps its own value, and not the configured one, at " + StateReport.listed(drifted));
         }
+        if (!overwritten.isEmpty()) {
+            parts.add("it has overwritten what the device had at " + StateReport.listed(overwritten));
+        }
         if (isUnread) {
             parts.add("the device has confirmed it, and could not be read back");
         }
         return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
     }
 
-    /** Notes what a confirmed plan has deleted at a shared device, so that a drift check notices its return. */
-    public void noteDeletions(Plan plan, DeliveryState state) {
+    /** Notes what a confirmed plan has deleted and released, for the drift check. */
+    public void note(Plan plan, DeliveryState state, Supplier<List<LoggedChange>> changes) {
+        if (plan.restoration().hasImport()) {
+            state.records().imports().release(changes.get());
+        }
         if (!state.policy().isExclusive()) {
             state.records().deletions().update(
                     path -> !Nodes.at(plan.to(), path).isEmpty(),

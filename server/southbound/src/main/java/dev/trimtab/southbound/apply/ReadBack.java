@@ -118,7 +118,7 @@ public final class ReadBack {
                         List.of(),
                         List.of(),
                         unremoved(intended, plan),
-                        plan.restoration().drifted(),
+                        plan.restoration().drifted(), Evidence.overwritten(plan),
                         !isRead && state.policy().readsBack())
                 .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
         memory.replace(

@@ -8,6 +8,7 @@ import com.google.common.cache.LoadingCache;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -274,5 +275,10 @@ public final class Nodes {
         var draft = new TreeDraft(configuration.intended().newModification());
         change.accept(draft);
         return with(configuration, TreeEdits.after(draft.finish()));
+    }
+
+    /** The value of a leaf or a leaf-list; empty for other nodes. */
+    public static Optional<String> json(TargetSnapshot configuration, Path path) {
+        return at(configuration, path).stream().filter(one -> isValue(one.instance().schema())).findFirst().map(one -> JsonWriter.text(one.instance().schema(), one.node()));
     }
 }

@@ -12,6 +12,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.DeviceOrder;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.Observed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The differences between a backend and its configuration.
@@ -56,6 +58,19 @@ public record Drift(
         additions = List.copyOf(additions);
         unknown = List.copyOf(unknown);
         orders = Map.copyOf(orders);
+    }
+
+    /** The result of a comparison, with the differences that count. */
+    public static Drift of(Observed.Compared compared, Instant now, Predicate<Edit> counts) {
+        List<Edit> edits = compared.edits().stream().filter(counts).toList();
+        List<Edit> some = edits.subList(0, Math.min(edits.size(), EDITS_MAX));
+        return new Drift(now, some, edits.size() + compared.unfit().size(),
+                compared.unfit().stream().limit(EDITS_MAX - some.size()).toList(),
+                compared.leftovers(),
+                compared.additions().stream().limit(EDITS_MAX).toList(),
+                compared.unknown().stream().limit(EDITS_MAX).toList(),
+                compared.orders(),
+                compared.hasLostMost());
     }
 
     /** Drift that can all be adopted. */
@@ -103,16 +118,16 @@ public record Drift(
     }
 
     /** Says what an adoption of these edits leaves as it is; empty for nothing. */
-    public String notAdopted(List<Edit> chosen) {
+    public String notAdopted(TargetSnapshot now, List<Edit> chosen) {
         long left = count
                 - chosen.stream()
-                        .filter(edit -> !leftovers.contains(edit.path()))
+                        .filter(edit -> !leftovers.contains(edit.path()) && isAsGiven(edit, now))
                         .count();
         return left <= 0
                 ? ""
                 : "differences that are not adopted: " + left
-                        + ". Masks and hashes of passwords, values that do not fit the model and what a late Set has left"
-                        + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read";
+                        + ". Masks and hashes of passwords, values that do not fit the model, those that a waiting change sets and what a late Set has left"
+                        + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read. An import takes hashes too";
     }
 
     /** The value of a difference's node in a configuration. */

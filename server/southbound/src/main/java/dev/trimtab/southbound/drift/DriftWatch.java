@@ -22,6 +22,7 @@ import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
@@ -205,9 +206,9 @@ public final class DriftWatch implements Controller {
     }
 
     /** Gives the backend the configuration again, whatever it has. */
-    public synchronized void correct(Principal user) {
+    public synchronized void correct(Principal user, boolean mayDeleteMost) {
         isCorrecting = true;
-        backlog.correct(user);
+        backlog.correct(user, mayDeleteMost);
         look();
     }
 
@@ -422,7 +423,7 @@ public final class DriftWatch implements Controller {
                 && backend.session() != 0
                 && Observed.of(() -> ReportedDrift.of(context, given, systems.takeCorrections()))
                         instanceof Observed.Compared done) {
-            audit(given, done.correctable(true), null);
+            audit(given, done.correctable(Correction.FORCED), null);
         }
     }
 
@@ -528,18 +529,7 @@ public final class DriftWatch implements Controller {
     }
 
     private Drift drift(Observed.Compared compared, Predicate<Edit> counts) {
-        List<Edit> edits = compared.edits().stream().filter(counts).toList();
-        List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
-        return new Drift(
-                context.clock().instant(),
-                some,
-                edits.size() + compared.unfit().size(),
-                compared.unfit().stream().limit(Drift.EDITS_MAX - some.size()).toList(),
-                compared.leftovers(),
-                compared.additions().stream().limit(Drift.EDITS_MAX).toList(),
-                compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
-                compared.orders(),
-                compared.hasLostMost());
+        return Drift.of(compared, context.clock().instant(), counts);
     }
 
     /** Publishes the result of a comparison, with the differences that count. */
@@ -571,7 +561,7 @@ public final class DriftWatch implements Controller {
         switch (policy) {
             case CORRECT -> {
                 // A value that comes back after each delete may be the device's own.
-                List<Edit> correctable = compared.correctable(false);
+                List<Edit> correctable = compared.correctable(Correction.AUTOMATIC);
                 boolean isOnlyKept = correctable.stream().map(Edit::path).allMatch(compared.kept()::contains);
                 if (!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew)) {
                     return SOON;

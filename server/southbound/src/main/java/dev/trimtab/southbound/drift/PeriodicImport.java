@@ -58,19 +58,7 @@ public final class PeriodicImport {
      */
     record Result(List<Edit> edits, boolean hasLostMost, List<Path> leftOut, List<Path> stale, String problem) {
         Observed.Compared compared() {
-            return new Observed.Compared(
-                    edits,
-                    List.of(),
-                    Set.of(),
-                    List.of(),
-                    stale,
-                    Set.of(),
-                    Set.of(),
-                    Map.of(),
-                    hasLostMost,
-                    List.of(),
-                    true,
-                    "");
+            return Observed.Compared.of(edits, List.of(), stale, hasLostMost);
         }
     }
 

@@ -19,6 +19,7 @@ import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -231,7 +232,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 : new ChangePlanner(context.state(goal.now()), term).shared(
                         Restoration.none(route, List.of()),
                         context.claimsOn(goal.to()),
-                        new ChangePlanner.Options(goal.waiting().whole(), Map.of(), true, List.of()),
+                        new ChangePlanner.Options(goal.waiting().whole()),
                         new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal.to());
         return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
@@ -284,7 +285,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private List<Edit> differences(TargetSnapshot configuration, boolean isUnsent) {
         return observe(configuration, isUnsent) instanceof Observed.Compared found
-                ? found.correctable(true)
+                ? found.correctable(Correction.FORCED)
                 : List.of();
     }
 
@@ -331,7 +332,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         if (!(observe(before, isUnsent) instanceof Observed.Compared left)) {
             return Driver.super.corrected(goal, plan, isRefused);
         }
-        Set<Edit> remaining = Set.copyOf(left.correctable(true));
+        Set<Edit> remaining = Set.copyOf(left.correctable(Correction.FORCED));
         return plan.corrected().stream()
                 .filter(edit -> !remaining.contains(edit))
                 .toList();

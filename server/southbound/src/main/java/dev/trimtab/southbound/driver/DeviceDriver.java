@@ -344,7 +344,7 @@ final class DeviceDriver implements Driver {
         if (Migrations.isWaiting(context.state(), goal.to()) && context.policy().deletesAdditions()) {
             hold.afterMigration(); // the new model may see what an import skipped
         }
-        evidence.noteDeletions(plan, context.state());
+        evidence.note(plan, context.state(), () -> goal.changes(context));
         if (plan.releasesExclusive(context.state(), () -> goal.changes(context))) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
         }

@@ -10,12 +10,14 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OwnedList;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.plan.Backlog;
@@ -47,38 +49,33 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial) throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);
         TargetSnapshot after = Nodes.edited(present, logged.edits());
-        var step = new Backlog.Step(
-                change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
+        TargetSnapshot base = state().sent().confirmed().filter(one -> one.model().equals(present.model()) && one.revision().compareTo(present.revision()) < 0).orElse(present);
+        List<LoggedChange> waiting = base.revision().equals(present.revision()) ? List.of() : state().history().after(base);
+        var step = new Backlog.Step(change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
         var goal = new Goal(
                 after,
                 new Backlog.Waiting(List.of(step), after, false, false, null),
-                true,
-                Known.confirmed(present),
+                waiting.isEmpty(),
+                Known.confirmed(base),
                 present.time());
         Plan plan;
         try {
             plan = planner
-                    .plan(goal, List.of(logged), state().claimsOn(present),  true);
+                    .plan(goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present),  true);
         } catch (BackendRefusedException e) {
             return List.of(new BackendPreview(
                     state().id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
         }
         List<BackendPreview> all = new ArrayList<>(trial.apply(plan.change()));
-        for (Replay.Saving saving : plan.restoration().savings()) {
-            saving.nodes()
-                    .ifPresentOrElse(
-                            nodes -> add(nodes.stream().flatMap(node -> overwritten(node, plan)), all),
-                            () -> all.add(
-                                    BackendPreview.unknown(
-                                            state().id(),
-                                            "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
-        }
+        add(queued(waiting, logged), all);
+        plan.restoration().savings().stream().filter(saving -> saving.change().equals(logged)).forEach(saving -> overwritten(saving, plan, all));
         add(Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
             add(
                     PriorState.returning(state().records().prior(), change, present).stream()
-                            .map(saved -> returns(
+.filter(saved -> !planner.lacksEntryAround(saved.instance().path(), present))
+.map(saved -> returns(
                                     saved.instance().path(),
                                     JsonWriter.text(saved.instance().schema(), saved.node()))),
                     all);
@@ -102,34 +99,58 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         }
     }
 
-    private Stream<String> overwritten(Node node, Plan plan) {
-        String believed = value(present, node.path())
-                .map(json -> ", not " + shown(node.path(), json))
-                .orElse("");
-        Optional<String> next = value(plan.to(), node.path());
-        return switch (node.kind()) {
-            case VALUE ->
-                Stream.of("! " + node.path() + " is " + shown(node.path(), node.text()) + " on the device" + believed
-                                + next.map(json -> "; it becomes " + shown(node.path(), json))
-                                        .orElse("; it is deleted"))
-                        .filter(_ -> !next.equals(Optional.of(node.text())));
+    /** An import is never sent, and an undo takes the place of what it undoes. */
+    private Stream<String> queued(List<LoggedChange> waiting, LoggedChange logged) {
+        Set<Revision> undone = Stream.concat(waiting.stream(), Stream.of(logged)).map(one -> one.lineage().undone()).collect(Collectors.toSet());
+        List<LoggedChange> ahead = waiting.stream()
+                .filter(one -> !one.isImportAt(state().id()) && !undone.contains(one.revision()) && waiting.stream().noneMatch(other -> other.revision().equals(one.lineage().undone())))
+                .toList();
+        return ahead.stream().limit(1).map(first -> "! this waits behind transaction " + first.transaction() + (ahead.size() > 1 ? " and " + (ahead.size() - 1) + " more" : "")
+                + ", which the device has not taken. They are sent together; see 'trimtab targets " + present.target() + "'");
+    }
+
+    private void overwritten(Replay.Saving saving, Plan plan, List<BackendPreview> all) {
+        if (saving.nodes().isEmpty()) {
+            all.add(BackendPreview.unknown(state().id(), "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. "
+                    + (state().policy().correctsDrift() ? "The entries that it changes are written whole" : "If an entry that it changes is gone there, it returns with only the changed values")));
+            return;
+        }
+        List<Node> conflicts = plan.conflicts(saving).toList();
+        Stream<String> others = saving.nodes().orElseThrow().stream().filter(node -> !conflicts.contains(node)).flatMap(node -> switch (node.kind()) {
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
-            case UNKNOWN -> Stream.of("! " + node.path() + " cannot be saved, so an undo will leave it as it is");
-            case ORDER ->
-                Stream.of("! " + node.path() + " has another order on the device")
-                        .filter(_ -> UserOrder.isOther(
-                                Nodes.at(present, node.path()),
-                                node.text().lines().toList()));
-            case ENTRY -> Stream.empty();
+            case ORDER -> Stream.of("! " + node.path() + " has another order on the device" + (plan.restoration().drifted().contains(node.path()) ? "" : "; it gets the configured one"))
+                    .filter(_ -> Stream.of(present, plan.to()).anyMatch(one -> UserOrder.isOther(Nodes.at(one, node.path()), node.text().lines().toList())));
+            case VALUE, ENTRY, UNKNOWN -> Stream.empty();
+        });
+        int count = all.size();
+        add(Stream.concat(conflicts.stream().map(node -> line(node, plan)), others), all);
+        if (all.size() > count) {
+            BackendPreview lines = all.removeLast();
+            all.add(new BackendPreview(lines.backend(), "", lines.outcome(), lines.text(), conflicts.stream().limit(LINES_MAX).map(node -> conflict(node, plan)).toList()));
+        }
+    }
+
+    private BackendPreview.Conflict conflict(Node node, Plan plan) {
+        Path path = node.path();
+        return new BackendPreview.Conflict(path,
+                node.kind() == Kind.ABSENT ? null : node.kind() == Kind.UNKNOWN ? Mask.JSON : shown(path, node.text()),
+                Nodes.json(present, path).map(json -> shown(path, json)).orElse(null),
+                Nodes.json(plan.to(), path).map(json -> shown(path, json)).orElse(null));
+    }
+
+    private String line(Node node, Plan plan) {
+        BackendPreview.Conflict values = conflict(node, plan);
+        return "! " + node.path() + switch (node.kind()) {
+            case ABSENT -> " is missing on the device" + (Nodes.isEntity(PathResolver.logged(present.model(), node.path())) ? "; it is written whole" : "");
+            case UNKNOWN -> !node.text().isEmpty()
+                    ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
+                    : values.configured() == null ? " cannot be saved, so an undo will leave it as it is" : " was changed on the device, and cannot be saved";
+            default -> " is " + values.device() + " on the device" + (values.configured() == null ? "" : ", not " + values.configured())
+                    + (values.next() == null ? "; it is deleted" : "; it becomes " + values.next());
         };
     }
 
-    private static Optional<String> value(TargetSnapshot configuration, Path path) {
-        return Nodes.at(configuration, path).stream()
-                .filter(one -> Nodes.isValue(one.instance().schema()))
-                .findFirst()
-                .map(one -> JsonWriter.text(one.instance().schema(), one.node()));
-    }
+    
 
     /** The nodes with an attribute that the change writes in, or whose ordered list it changes. */
     private Stream<String> attributed(Plan plan) {
@@ -163,27 +184,29 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     }
 
     private Stream<String> restored(Plan plan) {
-        var hashed = planner.reads().hashed(state().policy());
+        
         return plan.restoration().restored().stream()
-                .filter(node -> node.kind() != Kind.ORDER
-                        && !hashed.contains(PathResolver.logged(present.model(), node.path())))
+                
                 .map(node -> {
+                    if (node.kind() == Kind.UNKNOWN) {
+                        return "! " + node.path() + " gets the earlier configured value, since the device's own was not saved";
+                    }
+                    if (node.kind() == Kind.ORDER) {
+                        return "~ " + node.path() + " gets the order that it had on the device";
+                    }
                     if (node.kind() == Kind.ABSENT) {
                         return "- " + node.path() + " was missing on the device, and is left out";
                     }
                     return node.kind() == Kind.ENTRY
-                                    || value(present, node.path()).equals(Optional.of(node.text()))
+                                    || Nodes.json(present, node.path()).equals(Optional.of(node.text()))
                             ? "= " + node.path() + " stays on the device"
                             : returns(node.path(), node.text());
                 });
     }
 
     private String shown(Path path, String json) {
-        return present.model()
-                        .root()
-                        .descendant(path)
-                        .filter(node -> node.hasMarks() || node.isInSecretList())
-                        .isPresent()
+        HashedLeaves hashed = planner.reads().hashed(state().policy());
+        return Nodes.instance(present.model(), path).filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at)).isPresent()
                 ? Mask.JSON
                 : json;
     }

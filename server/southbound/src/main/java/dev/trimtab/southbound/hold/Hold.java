@@ -250,7 +250,7 @@ public final class Hold {
                     now.cause,
                     "held since " + now.event + ", because " + why + ". It gets nothing until you "
                             + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
-                            + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target
+                            + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION ? "run 'trimtab import " + target + "', or " : canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target
                             + " --correct'");
         }
     }

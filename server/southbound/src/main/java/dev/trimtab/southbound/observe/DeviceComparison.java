@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a device, and tells drift from what the device itself has made of its configuration and from what others may add. */
 public final class DeviceComparison {
+    /** So few values are no configuration that somebody has forgotten to import. */
+    private static final int FEW_VALUES = 3;
+
     private final TargetSnapshot given;
     private final ConnectionSettings.Drift settings;
     private final DeviceMemory memory;
@@ -94,8 +97,7 @@ public final class DeviceComparison {
             inputs = new LastComparison.Inputs(
                     LastComparison.digest(answer),
                     reads.session(),
-                    state.memory().version(),
-                    deleted,
+                    state.memory().version(), Stream.concat(deleted.stream(), state.records().imports().paths().stream()).toList(),
                     given.model().root().marks());
             Optional<Observed.Compared> same = last.find(given, claims, inputs);
             if (same.isPresent()) {
@@ -142,8 +144,13 @@ public final class DeviceComparison {
         List<Edit.Delete> kept = KeptNodes.of(state.memory(), reads.again(), given);
         edits.addAll(kept);
         var extra = new Additions(given.model(), ours, present, reads.areExact());
-        Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : addReturned(deleted, extra);
         List<Edit.Delete> others = extra.ofOthersAnywhere(memory);
+        Set<Path> returned = new HashSet<>();
+        if (scope != Scope.EXCLUSIVE) {
+            others.stream().filter(this::displacesOurs).forEach(edits::add);
+            returned.addAll(addReturned(deleted, extra));
+            returned.addAll(addOverriddenDefaults(others, state.records().imports().paths()));
+        }
         var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope == Scope.EXCLUSIVE) {
             // No import can take a masked password.
@@ -156,6 +163,7 @@ public final class DeviceComparison {
         forgetShown();
         isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
         edits.removeIf(state::isEnvironment);
+        boolean deletesMost = scope == Scope.EXCLUSIVE && deletesMost(others, given) && deletesMost(others, state.withLaterChanges(given));
         return new Observed.Compared(
                 edits,
                 List.of(),
@@ -170,7 +178,37 @@ public final class DeviceComparison {
                 unknown.isEmpty()
                         && !hidesPassword()
                         && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()),
-                deactivated());
+                deletesMost,
+                deletesMost ? Observed.Compared.tooManyDeletes(given.target()) : deactivated());
+    }
+
+    /** Whether a node is in another case of a choice than a configured one. A correction deletes it by writing ours. */
+    private boolean displacesOurs(Edit.Delete other) {
+        return Nodes.instance(given.model(), other.path()).stream()
+                .flatMap(at -> Nodes.otherCases(given.model(), at).stream())
+                .anyMatch(ours -> given.read(ours.id()).isPresent());
+    }
+
+    private boolean deletesMost(List<Edit.Delete> others, TargetSnapshot configuration) {
+        long lost = others.stream().flatMap(edit -> PathResolver.expand(given.model(), edit.path(), present.root()).stream())
+                .filter(node -> Nodes.at(configuration, node.instance().path()).isEmpty())
+                .mapToLong(node -> Nodes.leaves(node.node())).sum();
+        return lost > FEW_VALUES && 2 * lost > Nodes.leaves(present.root());
+    }
+
+    /** Where an import has found no value, the configuration shows the default. Another value there is drift. */
+    private List<Path> addOverriddenDefaults(List<Edit.Delete> others, List<Path> imported) {
+        Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        List<Edit.Delete> found = others.stream()
+                .filter(edit -> imported.stream().anyMatch(place -> Nodes.overlap(place, edit.path()))
+                        && !differing.contains(edit.path())
+                        && !settings.isStrict(edit.path())
+                        && Nodes.at(given, edit.path()).isEmpty()
+                        && PathResolver.expand(given.model(), edit.path(), given.root(), given.existence(), false).stream()
+                                .anyMatch(implied -> Nodes.isValue(implied.instance().schema())))
+                .toList();
+        edits.addAll(found);
+        return found.stream().map(Edit::path).toList();
     }
 
     private String deactivated() {

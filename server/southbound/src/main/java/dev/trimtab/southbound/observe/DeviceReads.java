@@ -139,6 +139,9 @@ public final class DeviceReads {
     /** The device's configuration at some paths, read with one request. */
     public PresentTree around(List<Path> paths, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
+        if (touched != null && covers(paths)) {
+            return touched;
+        }
         Path around = paths.getFirst();
         for (Path path : paths) {
             while (!around.contains(path)) {
@@ -165,7 +168,7 @@ public final class DeviceReads {
     public PresentTree beforeWriting(List<Path> places, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<Path> paths = readable(intended.model(), places.stream());
-        if (touched == null || !paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered))) {
+        if (touched == null || !covers(paths)) {
             // gNMI fails a Get of several paths if one does not exist.
             List<Path> asked = paths.size() > 1 && !areExact()
                     ? readable(intended.model(), places.stream().map(Path::parent))
@@ -174,6 +177,15 @@ public final class DeviceReads {
             covered = Set.copyOf(asked);
         }
         return touched;
+    }
+
+    private boolean covers(List<Path> paths) {
+        return paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered));
+    }
+
+    /** Whether the last read before writing has shown a node as configuration. */
+    public boolean hasShown(Instance node) {
+        return touched != null && touched.configures(node, areExact());
     }
 
     private static int depth(List<Path> paths) {

@@ -75,9 +75,13 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
 
     public boolean contains(Instance at) {
         SchemaNode leaf = at.schema();
-        return Nodes.isValue(leaf)
-                && (leaf.isSecretInYang()
-                        || habits.hashes().test(leaf)
+        return isPassword(at) || (Nodes.isValue(leaf) && leaf.isSecretInYang() && !isAccessRule(leaf));
+    }
+
+    /** Whether a leaf is known to be stored in another form, or is never revealed. Any other secret may be shown as it was sent. */
+    public boolean isPassword(Instance at) {
+        SchemaNode leaf = at.schema();
+        return Nodes.isValue(leaf) && (leaf.hasWriteOnly() || habits.hashes().test(leaf)
                         || settings.isHashed(at.path())
                         || (leaf.kind() != SchemaNode.Kind.ANYDATA && isCryptHash(leaf.type()))
                         || hasOpenConfigMark(leaf));
@@ -110,8 +114,8 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                     if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
                         boolean isMask = value instanceof Value.Text(String text) && isMasked(at, '"' + text + '"');
-                        if (isMask || (contains(at) && !leaf.isKey() && !isAccessRule(leaf))) {
-                            Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
+                        if (isMask || (contains(at) && !leaf.isKey() )) {
+ Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
                             TreeEdits.delete(draft, node);
                             foreign.add(new Violation(
                                     node.path(),

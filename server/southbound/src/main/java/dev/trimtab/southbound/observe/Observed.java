@@ -2,6 +2,7 @@ package dev.trimtab.southbound.observe;
 
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.state.Cause;
@@ -27,11 +28,13 @@ public sealed interface Observed {
      * @param additions what others have added inside our entries and ordered lists, where that is no drift
      * @param unknown the nodes that the device does not show, or whose values cannot be read
      * @param kept the paths of the edits for nodes that the device has kept although it confirmed their delete
-     * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again
+     * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again. The same
+     *     holds for values where an import had found the default in use
      * @param orders the device's entries of each ordered list that one of the edits is about
      * @param hasLostMost whether it lacks most of the configuration, as after a reset
      * @param others all that others have configured in what was read
      * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
+     * @param deletesMost whether the edits delete most of an exclusive device's values
      * @param remark why nodes are unknown, where the device tells; otherwise empty
      */
     record Compared(
@@ -45,9 +48,17 @@ public sealed interface Observed {
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
             List<Edit.Delete> others,
-            boolean isConclusive,
-            String remark)
-            implements Observed {
+            boolean isConclusive, boolean deletesMost, String remark) implements Observed {
+        /** Differences with nothing more to them. */
+        public static Compared of(List<Edit> edits, List<Edit> unfit, List<Path> unknown, boolean hasLostMost) {
+            return new Compared(edits, unfit, Set.of(), List.of(), unknown, Set.of(), Set.of(), Map.of(), hasLostMost, List.of(), true, false, "");
+        }
+
+        public static String tooManyDeletes(TargetId target) {
+            return "a correction would delete most of the values on the exclusive device. Keep them with 'trimtab import " + target
+                    + "', or delete them with 'trimtab drift " + target + " --correct --delete-most'";
+        }
+
         public Stream<Edit> differences() {
             return Stream.concat(edits.stream(), unfit.stream());
         }
@@ -63,16 +74,20 @@ public sealed interface Observed {
                     Set.copyOf(returned),
                     Map.copyOf(orders),
                     hasLostMost,
-                    List.of(),
-                    isConclusive,
-                    remark);
+                    List.of(), isConclusive, deletesMost, remark);
         }
 
         /** The differences that a correction overwrites. */
-        public List<Edit> correctable(boolean isRequested) {
+        public List<Edit> correctable(Correction correction) {
             return differences()
-                    .filter(edit -> isRequested || !returned.contains(edit.path()))
+                    .filter(edit -> correction != Correction.AUTOMATIC || !returned.contains(edit.path()))
+                    .filter(edit -> !(edit instanceof Edit.Delete && withholds(correction)))
                     .toList();
+        }
+
+        /** Whether a correction deletes nothing, since it would delete too much. */
+        public boolean withholds(Correction correction) {
+            return deletesMost && correction != Correction.FORCED;
         }
     }
 

@@ -14,9 +14,7 @@ import dev.trimtab.southbound.records.BackendContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Makes edits of the differences that an adapter has found at its systems. */
@@ -43,19 +41,7 @@ public final class ReportedDrift {
         }
         edits.removeIf(context::isEnvironment);
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
-        return new Observed.Compared(
-                edits,
-                unfit,
-                Set.of(),
-                List.of(),
-                List.of(),
-                Set.of(),
-                Set.of(),
-                Map.of(),
-                hasLostMost,
-                List.of(),
-                true,
-                "");
+        return Observed.Compared.of(edits, unfit, List.of(), hasLostMost);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

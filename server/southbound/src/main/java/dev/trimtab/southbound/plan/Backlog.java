@@ -7,6 +7,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.observe.Correction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class Backlog {
     private @Nullable Principal requester;
 
     private long requested;
+    private boolean isForced;
 
     private boolean signalled;
     private boolean closed;
@@ -68,13 +70,22 @@ public final class Backlog {
      * @param incomplete whether there were changes whose paths are not known
      * @param whole whether the backend is to get the whole configuration
      * @param requester who has asked for that; null if the server has
+     * @param isForced whether that request may delete most of the backend's values
      */
     public record Waiting(
             List<Step> steps,
             @Nullable TargetSnapshot newest,
             boolean incomplete,
             boolean whole,
-            @Nullable Principal requester) {
+            @Nullable Principal requester, boolean isForced) {
+        public Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole, @Nullable Principal requester) {
+            this(steps, newest, incomplete, whole, requester, false);
+        }
+
+        public Correction correction() {
+            return requester == null ? Correction.AUTOMATIC : isForced ? Correction.FORCED : Correction.REQUESTED;
+        }
+
         /** Without the steps that come after a configuration. */
         public Waiting upTo(TargetSnapshot last) {
             return new Waiting(
@@ -83,8 +94,7 @@ public final class Backlog {
                             .toList(),
                     last,
                     incomplete,
-                    whole,
-                    requester);
+                    whole, requester, isForced);
         }
     }
 
@@ -151,7 +161,8 @@ public final class Backlog {
     }
 
     /** The same for a user. */
-    public synchronized void correct(Principal user) {
+    public synchronized void correct(Principal user, boolean mayDeleteMost) {
+        isForced = mayDeleteMost;
         correct();
         requester = user;
         requested = asked;
@@ -178,7 +189,7 @@ public final class Backlog {
                 newest,
                 forgotten != null,
                 asked > answered,
-                requested > answered ? requester : null);
+                requested > answered ? requester : null, isForced);
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */

@@ -13,9 +13,11 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Turns a route into the operations of one Set. */
@@ -27,9 +29,23 @@ public record ChangePlanner(DeliveryState state, long term) {
      * @param orders the entries of each ordered list that gets its earlier order back
      * @param writesOldValues false if the backend has refused the saved values
      * @param unwanted further nodes to delete
+     * @param changes those that the route consists of, as far as they are known
+     * @param gone the entries that the device lacks
      */
     public record Options(
-            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted) {}
+            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Set<Path> gone) {
+        public Options(boolean isCorrection) {
+            this(isCorrection, Map.of(), true, List.of(), List.of(), Set.of());
+        }
+
+        Options deleting(List<Path> more) {
+            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, gone);
+        }
+
+        Options without(Set<Path> entries) {
+            return new Options(isCorrection, orders, writesOldValues, unwanted, changes, entries);
+        }
+    }
 
     /** Touches only what the server has set. */
     public Plan shared(Restoration restoration, Claims claims, Options options, DeviceReads reads)
@@ -54,8 +70,7 @@ public record ChangePlanner(DeliveryState state, long term) {
                     .forEach(node -> leftBehind.put(node.instance().path(), LeftBehind.UNRESTORED));
         }
         return new Plan(
-                diff.change(term),
-                restoration,
+                diff.change(term), restoration.keeping(diff.keptDrift()),
                 diff.places(),
                 diff.removed(),
                 leftBehind,

@@ -30,7 +30,10 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> places, Predicate<Path> isRendered) {
     static ChangedNodes of(LoggedChange logged, List<Edit> all, TargetSnapshot like) {
-        Predicate<Path> isRendered = logged.change().rendered();
+        return of(logged, all, like, logged.change().rendered());
+    }
+
+    static ChangedNodes of(LoggedChange logged, List<Edit> all, TargetSnapshot like, Predicate<Path> isRendered) {
         LoadedModel model = like.model();
         List<Edit> edits = all.stream()
                 .filter(edit -> logged.change().model().equals(model.id())

@@ -1,16 +1,22 @@
 package dev.trimtab.southbound.plan;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.claims.Claims;
-import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceComparison.Scope;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -18,9 +24,11 @@ import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans one change of a device, for delivery or for a preview. The plan depends only on the state and on what the device shows. */
@@ -40,91 +48,119 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
      *
      * @param changes those that lead to the goal. With an import among them, the device gets no more than the difference
      * @param writesOldValues false if the device has refused them
+     * @throws BackendRefusedException if nothing may be written. Its message says how to go on
      */
-    public Plan plan(
-            Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
+    public Plan plan(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
             throws BackendRefusedException, BackendUnavailableException {
-        
+        ManagementPolicy policy = state.policy();
+        Restoration restoration = restoration(goal, changes, claims, writesOldValues);
+        boolean isMigration = Migrations.isWaiting(state, goal.to()) && !policy.writesUnread();
+        if (isMigration) {
+            reads.optional(() -> reads.all(List.of(goal.to()), goal.to())); // finds the nodes with attributes
+        }
+        Observed.Compared found = restoration.route().isWhole() && !isMigration ? compare(goal) : null;
+        Correction correction = goal.waiting().correction();
+        boolean releases = policy.isExclusive() && changes.stream().anyMatch(one -> one.isImportAt(state.id()) && one.lineage().isUndo());
+        List<Edit> drift = found == null
+                ? List.of()
+                : found.correctable(correction).stream()
+                        .filter(edit -> !(releases && edit instanceof Edit.Delete) && !isOwnValue(edit, goal))
+                        .toList();
+        boolean mayReplace = policy.isExclusive() && !isMigration && (found == null || !(releases || found.withholds(correction)));
+
+        var options = new ChangePlanner.Options(goal.waiting().whole() && !isMigration, restoration.orders(), writesOldValues,
+                drift.stream()
+                        .filter(edit -> edit instanceof Edit.Delete && Nodes.at(restoration.route().to(), edit.path()).isEmpty())
+                        .map(Edit::path)
+                        .filter(path -> policy.isExclusive() || requireNonNull(found).returned().contains(path))
+                        .toList(),
+                changes, Set.of());
+        Plan plan = write(isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration, claims, options, mayReplace);
+        Set<Path> gone = new GoneEntries(state, reads).in(plan, goal.to());
+        if (!gone.isEmpty()) {
+            plan = write(restoration.lacking(gone, goal.to()), claims, options.without(gone), mayReplace);
+        }
+        return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
+    }
+
+    /** The route, with what the changes restore and release, and with the drift that they leave as it is. */
+    private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
+            throws BackendUnavailableException {
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
         Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
-        boolean isWhole = goal.waiting().whole() || (route.isWhole() && !hasImport);
-        var replay = new Replay(
-                state, reads, route, changes);
+        var replay = new Replay(state, reads, route, changes);
         if (!goal.followsSteps() && state.sent().confirmed().filter(last -> state.history().hasForgottenUndo(last.revision(), changes, goal.to())).isPresent()) {
             route.removed().stream()
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
-        Restoration replayed = replay.result(claims, isWhole, writesOldValues);
-        Restoration restoration =
-                replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
-        boolean isMigration = Migrations.isWaiting(state, goal.to()) && !state.policy().writesUnread();
-        if (isMigration) {
-            reads.optional(() -> reads.all(List.of(goal.to()), goal.to())); // finds the nodes with attributes
-        }
-        List<Edit> drift = isWhole && !isMigration ? drift(goal) : List.of();
-        Set<Path> deleted = Set.copyOf(state.records().deletions().paths());
-        List<Path> unwanted = drift.stream()
-                .filter(Edit.Delete.class::isInstance)
-                .map(Edit::path)
-                .filter(path -> (state.policy().isExclusive() || ChangedPaths.isWithin(path, deleted))
-                        && Nodes.at(restoration.route().to(), path).isEmpty())
-                .toList();
-
-        var options = new ChangePlanner.Options(
-                goal.waiting().whole() && !isMigration, restoration.orders(), writesOldValues, unwanted);
-        var skipped = new SkippedNodes(state, reads);
-        Plan plan = state.policy().isExclusive() && !isMigration
-                ? replacing(restoration, skipped).orElse(null)
-                : null;
-        if (plan == null) {
-            plan = new ChangePlanner(state, term)
-                    .shared(
-                            isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
-                            claims,
-                            options,
-                            reads);
-            skipped.requireKept(plan);
-            if (changes.stream().anyMatch(change -> !change.lineage().isUndo())) {
-                skipped.requireUndoable(plan);
-            }
-        }
-        return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
+        Restoration replayed = replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), writesOldValues);
+        return replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
     }
 
-    
-
-    /** Empty if replacing could destroy {@link SkippedNodes}, or would empty the device between several parts. */
-    private Optional<Plan> replacing(Restoration restoration, SkippedNodes skipped) {
-        Plan plan = new ChangePlanner(state, term).exclusive(restoration, reads);
-        if (skipped.mayBeIn(plan)) {
-            return Optional.empty();
+    /** An exclusive device is changed like a shared one wherever a replacement would destroy something. */
+    private Plan write(Restoration restoration, Claims claims, ChangePlanner.Options options, boolean mayReplace)
+            throws BackendRefusedException, BackendUnavailableException {
+        var planner = new ChangePlanner(state, term);
+        var skipped = new SkippedNodes(state, reads);
+        Plan replacing = mayReplace ? planner.exclusive(restoration, reads) : null;
+        List<Path> deletedWhole = List.of();
+        if (replacing != null && !skipped.mayBeIn(replacing)) {
+            if (restoration.route().isWhole()) {
+                if (parts(replacing).size() == 1) { // otherwise the device would be empty between the parts
+                    return replacing;
+                }
+            } else if (state.policy().writesUnread() || replacesOnlyOurs(replacing)) {
+                return replacing.with(Difference.forDevice(replacing.change(), replacing.from(), replacing.to()));
+            } else {
+                deletedWhole = replacing.removed().stream().filter(path -> Nodes.isEntity(PathResolver.logged(replacing.to().model(), path))).toList();
+            }
         }
-        return restoration.route().isWhole()
-                ? Optional.of(plan).filter(whole -> parts(whole).size() == 1)
-                : Optional.of(plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to())));
+        Plan plan = planner.shared(restoration, claims, options.deleting(deletedWhole), reads);
+        skipped.requireKept(plan);
+        if (options.changes().stream().anyMatch(change -> !change.lineage().isUndo())) {
+            skipped.requireUndoable(plan);
+        }
+        return plan;
+    }
+
+    /** Whether the device has no drift at the places of a plan, and services have nothing to give back. */
+    private boolean replacesOnlyOurs(Plan plan) {
+        TargetSnapshot to = plan.to();
+        List<Path> places = plan.change().replacements().stream().map(BackendChange.Replacement::path).toList();
+        return plan.restoration().drifted().isEmpty()
+                && plan.restoration().savings().stream().allMatch(saving -> saving.ofServices().isEmpty())
+                && state.records().prior().read().isEmpty()
+                && reads.optional(() -> reads.beforeWriting(places, to)).stream().allMatch(present -> places.stream()
+                        .map(place -> PathResolver.logged(to.model(), place))
+                        .filter(at -> at.schema().kind() != SchemaNode.Kind.LEAF)
+                        .allMatch(at -> plan.from().stream().anyMatch(one -> UserOrder.isSame(one.read(at.id()).orElse(null), present.tree().readNode(at.id()).orElse(null)))));
+    }
+
+    /** Whether the device is known to lack a configured entry around a node. */
+    public boolean lacksEntryAround(Path node, TargetSnapshot configuration) {
+        return new GoneEntries(state, reads).around(node, List.of(configuration)).isPresent();
     }
 
     /** The Sets that a plan is sent as. */
     public List<BackendChange> parts(Plan plan) {
-        ConnectionSettings.Messages messages = state.policy().messages();
-        return messages.sendInParts()
-                ? ChangeParts.of(plan.change(), plan.to().model(), messages.bytesMax(), reads.encoding())
-                : List.of(plan.change());
+        return state.policy().isAtomic()
+                ? List.of(plan.change())
+                : ChangeParts.of(plan.change(), plan.to().model(), state.policy().messages().bytesMax(), reads.encoding());
     }
 
-    /** What the whole configuration overwrites, but for the places of the changes that wait. */
-    private List<Edit> drift(Goal goal) {
-        TargetSnapshot to = goal.to();
-        Optional<TargetSnapshot> confirmed =
-                state.sent().confirmed().filter(one -> one.model().equals(to.model()));
-        if ((confirmed.isEmpty() && state.policy().isAtomic())
-                || !(observe(confirmed.orElse(to), false, null) instanceof Observed.Compared found)) {
-            return List.of();
-        }
-        Set<Path> changed = Set.copyOf(Route.between(Route.allSent(state), to).touched());
-        return found.correctable(goal.waiting().requester() != null).stream()
-                .filter(edit -> !ChangedPaths.isWithin(edit.path(), changed))
-                .toList();
+    /** Null if that is unknown, or makes no difference to the plan. */
+    private Observed.@Nullable Compared compare(Goal goal) {
+        Optional<TargetSnapshot> confirmed = state.sent().confirmed().filter(one -> one.model().equals(goal.to().model()));
+        boolean isNeeded = confirmed.isPresent() || !state.policy().isAtomic() || (state.policy().isExclusive() && state.policy().readsBack());
+        return isNeeded && observe(confirmed.orElse(goal.to()), false, null) instanceof Observed.Compared found ? found : null;
+    }
+
+    /** Whether a difference is no drift, since a later configuration of ours has just what the device has. */
+    private boolean isOwnValue(Edit difference, Goal goal) {
+        Instance at = PathResolver.logged(goal.to().model(), difference.path());
+        return Stream.concat(Route.allSent(state).stream(), Stream.of(goal.to()))
+                .filter(one -> one.model().equals(goal.to().model()) && !state.sent().confirmed().map(TargetSnapshot::revision).equals(Optional.of(one.revision())))
+                .anyMatch(one -> one.read(at.id()).map(node -> JsonWriter.text(at.schema(), node)).equals(Optional.ofNullable(difference.before())));
     }
 }

@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
     /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
     List<Node> find(List<LoggedChange> changes) throws BackendUnavailableException {
-        if (route.isWhole() || state.policy().isExclusive()) {
+        if (route.isWhole() || state.policy().writesUnread()) {
             return List.of();
         }
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().keepsDrift()) {
+            if (change.lineage().keepsDrift() && !state.policy().isExclusive()) {
                 kept.addAll(atUndo(change));
             }
         }

@@ -13,6 +13,7 @@ import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             if (changed.after().read(at.id()).isPresent()) {
                 Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
                 conditions.scope(at.path()).ifPresent(places::add);
+                Nodes.entityAround(intended.model(), at.path()).filter(entry -> GoneEntries.isSmall(intended, entry)).ifPresent(entry -> places.add(entry.path()));
             }
             return !at.isEntry();
         });
@@ -54,6 +56,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Path> lists = new HashMap<>();
+        Map<Path, Path> displaced = new LinkedHashMap<>();
         List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
             boolean wasConfigured = changed.before().read(at.id()).isPresent();
@@ -61,13 +64,20 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             boolean isUnknown = isUnknown(at, present, earlier);
             if (earlier.stream().allMatch(one -> ChangedNodes.agree(one, changed.before(), at))) {
                 if (isUnknown && !wasConfigured) {
+                    nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN, candidate(at, present), at.path()));
+                } else if (isUnknown && isEditedPassword(at, present)) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
                 } else if (wasConfigured ? keepsDrift && !isUnknown && isDrift(at, shown) : isShown) {
                     ChangedNodes.describe(shown, at, at.path(), nodes);
                 }
             }
-            changed.after().read(at.id()).ifPresent(_ -> written.add(at));
-            if (isShown && UserOrder.isEntry(at)) {
+            if (changed.after().read(at.id()).isPresent()) {
+                written.add(at);
+                new GoneEntries(state, reads).around(at.path(), keepsDrift && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+            } else if (state.policy().isExclusive() && Nodes.isEntity(at)) {
+                displaced.put(at.path(), at.path());
+            }
+            if (isShown && UserOrder.isEntry(at) && (wasConfigured || movesShownEntry(at, shown))) {
                 lists.putIfAbsent(Nodes.list(at.path()), at.path());
             }
             return isShown;
@@ -82,8 +92,8 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 nodes.put(list, order);
             }
         });
-        displaced(written, present)
-                .forEach((place, cause) -> new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false)
+        displaced.putAll(displaced(written, present));
+        displaced.forEach((place, cause) -> new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false)
                         .walk(at -> {
                             boolean isOurs = earlier.stream()
                                     .anyMatch(one -> one.read(at.id()).isPresent());
@@ -97,6 +107,25 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         return nodes;
     }
 
+    /** Whether the device has an entry that is new to the configuration elsewhere than the configuration wants it. */
+    private boolean movesShownEntry(Instance entry, TargetSnapshot shown) {
+        Path list = Nodes.list(entry.path());
+        return UserOrder.isOther(Nodes.at(intended, list), ChangedNodes.order(shown, list, list).text().lines().toList());
+    }
+
+    
+
+    /** What an undo restores of a secret if the device turns out to show it as it was sent; empty for nothing. */
+    private String candidate(Instance at, PresentTree present) {
+        String json = present.json(intended.model(), at.path()).orElse(Overwritten.NO_VALUE);
+        return !hashed().contains(at) || hashed().isPassword(at) || hashed().isMasked(at, json) || present.isUnreadable(at.path()) || present.isUnfit(at.path()) ? "" : json;
+    }
+
+    /** Whether the device has shown our value of a secret as it was sent, and shows no mask now. */
+    private boolean isReadable(Instance at, PresentTree present) {
+        return changed.before().read(at.id()).isPresent() && state.policy().readsBack() && state.memory().within(at.path()).isEmpty() && !candidate(at, present).isEmpty();
+    }
+
     /** A password may be set although the device shows nothing: in an entry of others, or beside its hash. */
     private boolean isUnknown(Instance at, PresentTree present, List<TargetSnapshot> earlier) {
         Path path = at.path();
@@ -107,8 +136,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                         || state.memory().hides(path))) {
             return true;
         }
-        return hashed().contains(at)
-                && (isShown
+        return hashed().contains(at) && !isReadable(at, present) && (isShown
                         || changed.before().read(at.id()).isPresent()
                         || PathResolver.expand(intended.model(), path.parent().child(PathElement.ANY), present.root())
                                 .stream()
@@ -178,12 +206,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Node> nodes = new LinkedHashMap<>();
         changed.walk(at -> {
-            String json = present.json(intended.model(), at.path()).orElse(null);
-            if (hashed().contains(at)
-                    && changed.before().read(at.id()).isPresent()
-                    && !ChangedNodes.agree(shown, changed.before(), at)
-                    && !state.memory().knows(DeviceMemory.Kind.HASHED, at.path(), json)
-                    && !present.isUnreadable(at.path())) {
+            if (isEditedPassword(at, present)) {
                 ChangedNodes.describe(shown, at, at.path(), nodes);
             }
             return true;
@@ -191,11 +214,23 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         return List.copyOf(nodes.values());
     }
 
+    private boolean isEditedPassword(Instance at, PresentTree present) {
+        String json = present.json(intended.model(), at.path()).orElse(null);
+        return hashed().contains(at)
+                && changed.before().read(at.id()).isPresent()
+                && !ChangedNodes.agree(Nodes.with(intended, present.tree()), changed.before(), at)
+                && !state.memory().knows(DeviceMemory.Kind.HASHED, at.path(), json)
+                && !present.isUnreadable(at.path());
+    }
+
     /** No password is stored. */
     Node storable(Node node) {
-        return node.kind() == Kind.VALUE && hashed().contains(PathResolver.logged(intended.model(), node.path()))
-                ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())
+        return node.kind() == Kind.VALUE && !isStorable(PathResolver.logged(intended.model(), node.path()), node) ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())
                 : node;
+    }
+
+    private boolean isStorable(Instance at, Node node) {
+        return !hashed().contains(at) || !(hashed().isPassword(at) || hashed().isMasked(at, node.text()) || changed.before().read(at.id()).isEmpty());
     }
 
     private HashedLeaves hashed() {

@@ -6,12 +6,18 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +53,7 @@ public record Plan(
     }
 
     public boolean writesOldValues() {
-        return !restoration.restored().isEmpty()
+        return restoration.restored().stream().anyMatch(node -> node.kind() != Kind.UNKNOWN)
                 || (services != null && !services.restored().isEmpty());
     }
 
@@ -57,6 +63,24 @@ public record Plan(
                 && !restoration.released().isEmpty()
                 && changes.get().stream().anyMatch(one -> one.lineage().isUndo()
                         && (one.isImportAt(state.id()) || one.lineage().undone().equals(Revision.NONE)));
+    }
+
+    /** The values and deletions of others that it overwrites. */
+    public List<Node> conflicts() {
+        return restoration.savings().stream().flatMap(this::conflicts).toList();
+    }
+
+    /** The same for one of its changes. */
+    public Stream<Node> conflicts(Replay.Saving saving) {
+        return Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.ofServices().stream()).filter(node -> {
+            Optional<String> next = Nodes.json(to(), node.path());
+            return switch (node.kind()) {
+                case VALUE -> !next.equals(Optional.of(node.text()));
+                case ABSENT -> !Nodes.at(to(), node.path()).isEmpty();
+                case UNKNOWN -> !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
+                case ENTRY, ORDER -> false;
+            };
+        });
     }
 
     public Plan with(BackendChange other) {

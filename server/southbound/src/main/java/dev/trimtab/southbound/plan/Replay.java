@@ -7,6 +7,7 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -17,9 +18,11 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -47,10 +51,20 @@ public final class Replay {
     private final List<Edit> unwritten = new ArrayList<>();
 
     private final Map<Path, Node> restores = new LinkedHashMap<>();
+    /** The services' edits of leaf-lists so far. They are merged, so a person's later change is the first that overwrites the list. */
+    private final List<Edit> ofServices = new ArrayList<>();
+
+    private final Map<Revision, Overwrites> rendered = new HashMap<>();
     private final Map<Revision, Saving> savings = new LinkedHashMap<>();
 
-    /** What a change overwrites; empty if the device could not be read. */
-    public record Saving(LoggedChange change, Optional<List<Node>> nodes) {}
+    /**
+     * What a change overwrites.
+     *
+     * @param nodes empty if the device could not be read
+     * @param ofServices what the output of services overwrites. It is only named, since {@link PriorState} saves for them
+     * @param isNew false if an earlier try has stored it
+     */
+    public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> ofServices, boolean isNew) {}
 
     /** Reads the device at most once. */
     public Replay(
@@ -67,8 +81,10 @@ public final class Replay {
             from.addFirst(Nodes.empty(intended));
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
-        List<Path> places =
-                unsaved.values().stream().flatMap(one -> one.places().stream()).toList();
+        changes.stream()
+                .filter(change -> change.change().requested().isPresent() && !state.policy().writesUnread() && !change.isImportAt(state.id()) && !state.sent().mayHave(change.revision()))
+                .forEach(change -> rendered.put(change.revision(), new Overwrites(ChangedNodes.of(change, change.edits(), intended, _ -> false), intended, state, reads)));
+        List<Path> places = Stream.concat(unsaved.values().stream(), rendered.values().stream()).flatMap(one -> one.places().stream()).toList();
         Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : reads.optional(() -> reads.beforeWriting(places, intended));
         for (LoggedChange change : changes) {
             if (change.isImportAt(state.id())) {
@@ -111,8 +127,8 @@ public final class Replay {
         List<Edit> settled = new ArrayList<>();
         List<Edit> overtaken = new ArrayList<>();
         for (Edit edit : change.edits()) {
-            if (!isUndo || edit instanceof Edit.Delete || !adoptsDrift()) {
-                (!isUndo || isAsBefore(edit, change) ? settled : overtaken).add(edit);
+            if (!isUndo || edit instanceof Edit.Delete || !state.policy().adoptsDrift() || isWholeList(edit, change)) {
+                (!isUndo || isAsBefore(edit, change) || !wasImported(edit, change) ? settled : overtaken).add(edit);
             }
         }
         if (!isUndo && !restores.isEmpty()) {
@@ -126,6 +142,12 @@ public final class Replay {
                 .reversed()
                 .values()
                 .forEach(node -> restores.putIfAbsent(node.path(), node));
+    }
+
+    /** An undo also deletes what gives way to the values that return, such as another case of their choice. */
+    private boolean wasImported(Edit edit, LoggedChange undo) {
+        return state.history().before(undo.transaction()).filter(earlier -> earlier.revision().equals(undo.lineage().undone())).limit(1)
+                .allMatch(undone -> !undone.lineage().isUndo() || edit instanceof Edit.Put);
     }
 
     /** Across a migration nothing can be restored, so the nodes are released as they are. */
@@ -143,9 +165,9 @@ public final class Replay {
                                 UserOrder.isSame(before, one.read(at.id()).orElse(null)));
     }
 
-    /** That policy would adopt a restored value again at once. */
-    private boolean adoptsDrift() {
-        return state.policy().adoptsDrift();
+    /** Under the policy adopt, values that return with the undo of an import are written. A whole list would lose its imported entries. */
+    private boolean isWholeList(Edit edit, LoggedChange change) {
+        return change.change().model().equals(intended.model().id()) && UserOrder.isList(PathResolver.logged(intended.model(), edit.path()));
     }
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
@@ -163,22 +185,53 @@ public final class Replay {
                 || (unsaved != null
                         && present.filter(tree -> unsaved.isMissing(tree, unanswered))
                                 .isPresent())) {
-            Optional<Map<Path, Node>> found =
-                    unsaved == null || unsaved.changed().places().isEmpty()
-                            ? Optional.of(new LinkedHashMap<>())
-                            : present.map(tree -> unsaved.in(tree, earlier, !route.isWhole() && !adoptsDrift()));
+            boolean isUnread = present.isEmpty() && rendered.containsKey(change.revision()) && !change.edits().isEmpty();
+            Optional<Map<Path, Node>> found = unsaved == null || unsaved.changed().places().isEmpty() ? Optional.<Map<Path, Node>>of(new LinkedHashMap<>()).filter(_ -> !isUnread)
+                            : present.map(tree -> unsaved.in(tree, earlier.stream().map(one -> Nodes.written(one, ofServices)).toList(), !route.isWhole()));
             found.ifPresent(nodes -> nodes.putAll(covered));
             savings.put(
                     change.revision(),
                     new Saving(
                             change,
                             found.map(nodes -> nodes.values().stream()
-                                    .map(node -> overwrites.get().storable(node))
-                                    .toList())));
+                                    .map(node -> overwrites.get().storable(node)).toList()), ofServices(change, earlier, present), true));
+        } else {
+            savings.put(change.revision(), new Saving(change, saved(change.revision()), List.of(), false));
+        }
+        if (change.change().isOnlyRendered() && rendered.containsKey(change.revision())) {
+            rendered.get(change.revision()).changed().values().stream()
+                    .filter(node -> node.kind() == Kind.VALUE && isLeafList(node.path()))
+                    .forEach(list -> ofServices.add(new Edit.Put(list.path(), list.text(), null)));
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());
+            restores.replaceAll((_, node) -> node.kind() == Kind.UNKNOWN && isShownAsSent(node, overwrites.get().changed(), present)
+                    ? new Node(node.path(), node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE, node.text(), node.cause())
+                    : node);
         }
+    }
+
+    /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */
+    private boolean isShownAsSent(Node secret, ChangedNodes undo, Optional<PresentTree> present) {
+        Instance at = PathResolver.logged(intended.model(), secret.path());
+        return !secret.text().isEmpty() && undo.before().read(at.id()).isPresent()
+                && present.filter(shown -> ChangedNodes.agree(Nodes.with(intended, shown.tree()), undo.before(), at)).isPresent();
+    }
+
+    /** Their leaf-lists are merged, and their entries keep their positions. */
+    private List<Node> ofServices(LoggedChange change, List<TargetSnapshot> earlier, Optional<PresentTree> present) {
+        Overwrites all = rendered.get(change.revision());
+        Predicate<Path> isRendered = change.change().rendered();
+        return all == null || present.isEmpty()
+                ? List.of()
+                : all.in(present.get(), earlier, true).values().stream()
+                        .filter(node -> isRendered.test(node.cause()) && node.kind() != Kind.ORDER
+                                && !(node.path().equals(node.cause()) && isLeafList(node.path())))
+                        .toList();
+    }
+
+    private boolean isLeafList(Path node) {
+        return PathResolver.logged(intended.model(), node).schema().kind() == SchemaNode.Kind.LEAF_LIST;
     }
 
     /** A later change wins over a restore. Returns the restores that it ends. */

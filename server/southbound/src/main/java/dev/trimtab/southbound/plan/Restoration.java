@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 /**
  * A route with what its imports and undos restore and release.
  *
- * @param restored the nodes that the device is to have as it had them before
+ * @param restored the nodes that the device is to have as it had them before. One that is unknown gets its configured value
  * @param released the edits that take out of a sent configuration what is no longer ours
  * @param unrestored the nodes that stay as they are, since their earlier values are unknown
  * @param drifted the configured nodes at which the device is left with its own value
@@ -48,8 +49,8 @@ public record Restoration(
     static Restoration of(Route route, List<Node> nodes, List<Edit> unwritten, List<Replay.Saving> savings) {
         TargetSnapshot intended = route.to();
         List<Node> restored = nodes.stream()
-                .filter(node -> node.kind() != Kind.UNKNOWN)
-                .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
+                .filter(node -> node.kind() != Kind.UNKNOWN || Nodes.json(intended, node.path()).isPresent())
+.sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
         TargetSnapshot to =
                 Nodes.changed(intended, draft -> restored.forEach(node -> write(node, draft, intended.model())));
@@ -92,9 +93,20 @@ public record Restoration(
                 one -> Nodes.changed(one, draft -> drift.forEach(node -> write(node, draft, one.model())));
         var kept = new Route(
                 route.from().stream().map(asShown).toList(), asShown.apply(route.to()), route.touched(), false);
-        List<Path> all =
-                Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
+        List<Path> all = Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
         return new Restoration(kept, restored, released, unrestored, all, savings, hasImport);
+    }
+
+    /** The same for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */
+    Restoration lacking(Set<Path> entries, TargetSnapshot configuration) {
+        List<Edit> deletes = entries.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
+        var whole = new Route(
+                route.from().stream().map(one -> Nodes.edited(one, deletes)).toList(),
+                Nodes.edited(route.to(), deletes.stream().filter(entry -> Nodes.at(configuration, entry.path()).isEmpty()).toList()),
+                Stream.concat(entries.stream(), route.touched().stream()).toList(),
+                false);
+        List<Node> rest = restored.stream().filter(node -> node.kind() == Kind.ABSENT || !Nodes.at(whole.to(), node.path()).isEmpty()).toList();
+        return new Restoration(whole, rest, released, unrestored, drifted, savings, hasImport);
     }
 
     /** The same for a backend that counts as having the start of the route. */

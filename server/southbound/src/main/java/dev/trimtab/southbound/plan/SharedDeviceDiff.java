@@ -26,6 +26,7 @@ import dev.trimtab.southbound.observe.KeptNodes;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.PriorPositions;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -59,6 +60,7 @@ public final class SharedDeviceDiff {
 
     private final PriorState prior;
     private final OwnDeletes deletes;
+    private final SharedLeafLists leafLists;
     private final List<Match> restored;
     private final Set<Path> unwanted = new LinkedHashSet<>();
 
@@ -99,11 +101,12 @@ public final class SharedDeviceDiff {
                 device,
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
-        this.restored = writesOldValues ? prior.restored() : List.of();
+        this.restored = prior.restored().stream()
+                .filter(saved -> writesOldValues && !isLeftOut(saved.instance().path(), basis.options().gone(), intended)).toList();
         unwanted.addAll(basis.options().unwanted());
-        var leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
+        this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
-        this.intended = leafLists.addTo(intended, places);
+        this.intended = leafLists.addTo(intended, places, hasFrom);
         this.unwritten =
                 withoutAttributed(hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())));
         this.cleared = prior.unwanted();
@@ -169,6 +172,16 @@ public final class SharedDeviceDiff {
         List<Path> places =
                 ChangedPaths.places(intended.model(), changed, list -> placesEntries(converted, intended, list));
         return new SharedDeviceDiff(device, from, converted, intended, basis, ChangedPaths.outermost(places), true);
+    }
+
+    /** Whether a node is in an entry that the device lacks, and that it does not get again. */
+    private static boolean isLeftOut(Path node, Set<Path> gone, TargetSnapshot intended) {
+        return gone.stream().anyMatch(entry -> Nodes.isWithin(node, entry) && Nodes.at(intended, entry).isEmpty());
+    }
+
+    /** The leaf-lists of people that it writes with their drift. */
+    List<Node> keptDrift() {
+        return leafLists.keptDrift();
     }
 
     /** Written again, such a node might lose its attribute. */

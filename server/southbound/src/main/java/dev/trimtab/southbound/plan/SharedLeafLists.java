@@ -8,6 +8,7 @@ import static dev.trimtab.southbound.diff.LeafListValues.without;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
@@ -28,6 +29,9 @@ import dev.trimtab.southbound.diff.Notation;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.records.PriorPositions;
 import dev.trimtab.southbound.records.PriorPositions.Position;
 import java.util.ArrayList;
@@ -41,11 +45,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Keeps the values that others have put into leaf-lists of a shared device. A change writes a leaf-list only as a whole, so theirs are read and
- * sent with ours. A leaf-list in which a person has a value is sent as it is. Not thread-safe.
+ * sent with ours. A leaf-list in which a person has a value is sent as it is, unless only services change it. Not thread-safe.
  */
 public final class SharedLeafLists {
     private final DeviceReads device;
@@ -53,6 +59,7 @@ public final class SharedLeafLists {
     private final Basis basis;
     private final PriorPositions positions;
     private final SetMultimap<Path, String> prior = HashMultimap.create();
+    private final List<Node> keptDrift = new ArrayList<>();
     private final Set<Path> inPlace = new HashSet<>();
 
     /**
@@ -77,7 +84,7 @@ public final class SharedLeafLists {
      *
      * @throws BackendRefusedException if one of them has changed, and the device cannot be read
      */
-    TargetSnapshot addTo(TargetSnapshot intended, List<Path> places)
+    TargetSnapshot addTo(TargetSnapshot intended, List<Path> places, boolean keepsDrift)
             throws BackendRefusedException, BackendUnavailableException {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
@@ -95,11 +102,54 @@ public final class SharedLeafLists {
                 Optional<NormalizedNode> theirs = present.flatMap(
                         tree -> tree.tree().readNode(list.instance().id()));
                 if (theirs.isPresent()) {
-                    edits.add(merged(list, theirs.get()));
+                    edits.add(new Edit.Put(list.instance().path(), JsonWriter.text(list.instance().schema(), merged(list, theirs.get())), null));
                 }
             }
         }
+        if (keepsDrift) {
+            for (Match list : changedByServices(intended).toList()) {
+ withDrift(list, intended).ifPresent(edits::add);
+}
+        }
         return Nodes.edited(intended, edits);
+    }
+
+    /** The leaf-lists with values of people that no person has changed. */
+    private Stream<Match> changedByServices(TargetSnapshot intended) {
+        Map<Path, Boolean> lists = new LinkedHashMap<>();
+        for (LoggedChange change : basis.options().changes()) {
+            Predicate<Path> isRendered = change.change().rendered();
+            change.edits().forEach(edit -> lists.merge(edit.path(), isRendered.test(edit.path()), Boolean::logicalAnd));
+        }
+        return Maps.filterValues(lists, Boolean::booleanValue).keySet().stream()
+                .flatMap(path -> Nodes.at(intended, path).stream())
+                .filter(list -> list.node() instanceof LeafSetNode<?>
+                        && !isShared(list, basis.claims())
+                        && !basis.claims().ownsList(NodeKey.of(list.instance().path())));
+    }
+
+    /** Adds and removes just the services' values. Empty if the device does not tell, so that the list is sent as it is. */
+    private Optional<Edit> withDrift(Match ours, TargetSnapshot intended) throws BackendRefusedException {
+        Instance at = ours.instance();
+        PresentTree present = device.optional(() -> device.beforeWriting(List.of(at.path()), intended)).orElse(null);
+        if (present == null || present.isUnreadable(at.path()) || basis.memory().hasDoubtsAbout(at.path())) {
+            return Optional.empty();
+        }
+        NormalizedNode theirs = present.tree().readNode(at.id()).orElseGet(() -> LeafLists.node(at.schema(), List.of()));
+        Set<String> lost = new HashSet<>(sent(at, from.subList(0, 1)));
+        texts(at.schema(), theirs).forEach(lost::remove);
+        List<?> wanted = LeafListValues.values(ours.node()).filter(value -> !lost.contains(text(at.schema(), value))).toList();
+        NormalizedNode all = merged(new Match(at, LeafLists.node(at.schema(), wanted)), theirs);
+        boolean isEmpty = LeafListValues.values(all).findAny().isEmpty();
+        String json = JsonWriter.text(at.schema(), all);
+        if (!UserOrder.isSame(all, ours.node())) {
+            keptDrift.add(new Node(at.path(), isEmpty ? Kind.ABSENT : Kind.VALUE, json, at.path()));
+        }
+        return Optional.of(isEmpty ? new Edit.Delete(at.path(), "") : new Edit.Put(at.path(), json, null));
+    }
+
+    List<Node> keptDrift() {
+        return keptDrift;
     }
 
     /** One question for all of them. Empty if the device does not tell, and was sent the same values before. */
@@ -119,7 +169,7 @@ public final class SharedLeafLists {
                                     + list.instance().path()
                                     + " cannot be changed: the device does not tell which others it has ("
                                     + e.getMessage()
-                                    + "). A device that nobody else configures needs no read with connection/exclusive on and read-back off");
+                                    + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
                 }
             }
             return Optional.empty();
@@ -127,7 +177,7 @@ public final class SharedLeafLists {
     }
 
     /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
-    private Edit merged(Match ours, NormalizedNode theirs) throws BackendRefusedException {
+    private NormalizedNode merged(Match ours, NormalizedNode theirs) throws BackendRefusedException {
         Instance at = ours.instance();
         Set<String> sent = ours(at);
         Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
@@ -151,7 +201,7 @@ public final class SharedLeafLists {
         if (UserOrder.isSame(node, theirs)) {
             inPlace.add(at.path());
         }
-        return new Edit.Put(at.path(), JsonWriter.text(at.schema(), node), null);
+        return node;
     }
 
     /** Moves the values that return to where they stood among those of others. */

@@ -17,6 +17,7 @@ import dev.trimtab.southbound.driver.Driver;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.Outcome;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Observed.Unknown;
 import dev.trimtab.southbound.plan.Backlog;
@@ -196,7 +197,7 @@ public final class Reconciler {
         turn.await(context.hasChangesWaiting());
         if (driver.begin().orElse(null) instanceof Observed.Compared found
                 && found.isConclusive()
-                && found.correctable(false).isEmpty()) {
+                && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(context.sent().confirmed().orElse(null));
             drift.noteCoverage(found);
             doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;

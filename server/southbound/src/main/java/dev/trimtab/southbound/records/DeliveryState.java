@@ -64,10 +64,18 @@ public record DeliveryState(
 
     /** A configuration with the imports from this backend that have followed it. Those count as delivered. */
     public TargetSnapshot withImports(TargetSnapshot configuration) {
+        return with(configuration, change -> change.isImportAt(id));
+    }
+
+    public TargetSnapshot withLaterChanges(TargetSnapshot configuration) {
+        return with(configuration, _ -> true);
+    }
+
+    private TargetSnapshot with(TargetSnapshot configuration, Predicate<LoggedChange> counts) {
         return Nodes.written(
                 configuration,
                 history.after(configuration).stream()
-                        .filter(change -> change.isImportAt(id) && change.change().model().equals(configuration.model().id()))
+                        .filter(change -> counts.test(change) && change.change().model().equals(configuration.model().id()))
                         .flatMap(change -> change.edits().stream())
                         .toList());
     }

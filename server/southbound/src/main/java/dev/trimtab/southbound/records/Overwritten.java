@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * says that the values are unknown; it fits into any quota. Thread-safe; calls block. Source: ADR 130.
  */
 public final class Overwritten {
+    public static final String NO_VALUE = "null";
+
     static final String PREFIX = "overwritten/";
     private static final Codec<String[][]> CODEC =
             Codec.json(new ObjectMapper(), String[][].class).compressed();
@@ -34,7 +36,7 @@ public final class Overwritten {
         /** A list entry or a container with presence existed. */
         ENTRY,
         ABSENT,
-        /** It could not be read, or is a password. */
+        /** It could not be read, or is a password. Of a secret that may be readable, the text has the JSON, or {@code null}. */
         UNKNOWN,
         /** An ordered list, with the paths of its entries on a line each. */
         ORDER

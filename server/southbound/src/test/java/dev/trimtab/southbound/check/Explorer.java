@@ -48,7 +48,7 @@ final class Explorer {
         List<Step> steps = shape.steps(length);
         Multiset<String> counts = HashMultiset.create(List.of(""));
         Map<String, World> level = Map.of("", start());
-        for (int left = length - 1; left >= 0; left--) {
+        for (int left = length - 1 - (setting.isExclusive() ? 1 : 0); left >= 0; left--) {
             Multiset<String> nextCounts = HashMultiset.create();
             Map<String, World> nextLevel = new LinkedHashMap<>();
             for (Map.Entry<String, World> from : level.entrySet()) {

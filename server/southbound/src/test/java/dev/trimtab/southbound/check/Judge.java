@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Judge {
     private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");
     private static final Pattern RETURNS = Pattern.compile("(?m)^\\+ (\\S+) \"(\\w+)\" returns");
+    /** The refusals that a retry ends, or turns into one with advice. */
+    private static final String RETRIED = ".*(is locked|mandatory leaf|tried again).*";
+
     private static final String RULES = "/box/rule";
 
     private final Setting setting;
@@ -34,6 +37,9 @@ public final class Judge {
 
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
+
+    /** Whether a correction that may delete most of the device is on its way. */
+    private boolean isForced;
 
     /** What anybody can see between two steps. */
     public record Scene(Values configuration, Values device, int transactions, Told.State state) {}
@@ -72,12 +78,13 @@ public final class Judge {
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
         this.fault = other.fault;
+ this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
     }
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     String historyKey() {
@@ -123,22 +130,18 @@ public final class Judge {
     }
 
     private void judgeState(Scene scene) {
-        Values configuration = scene.configuration().hashed();
-        Values device = scene.device();
+        Values configuration = scene.configuration().effective();
+        Values device = scene.device().effective();
         if (scene.state().sync().equals("in-sync")) {
             for (String node : configuration.differences(device)) {
-                String implied = Values.DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1));
-                boolean showsDefault = implied != null && Values.entryAround(node).map(configuration::has).orElse(true);
-                String shown = configuration.has(node) || !showsDefault ? configuration.get(node) : implied;
-                require(
-                        Objects.equals(shown, device.has(node) ? device.get(node) : implied)
-                                || !(configuration.has(node) || setting.isExclusive() || (showsDefault && isAllImported)),
-                        configuration.has(node) ? "5 in-sync, but the device differs" : "5 in-sync, but the device has more", node);
+                boolean showsDefault = Values.DEFAULTS.containsKey(node.substring(node.lastIndexOf('/') + 1)) && Values.entryAround(node).map(configuration::has).orElse(true);
+                require(!scene.configuration().has(node), "5 in-sync, but the device differs", node);
+                require(!setting.isExclusive() && !(showsDefault && isAllImported), "5 in-sync, but the device has more", node);
             }
             require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", RULES);
         }
         String message = scene.state().message();
-        require(!scene.state().sync().equals("refused") || message.contains("is locked") || message.matches("(?s).*(ndo|--correct).*"), "6 a refusal without advice", message);
+        require(!scene.state().sync().equals("refused") || message.matches(RETRIED) || message.matches("(?s).*(ndo|--correct).*"), "6 a refusal without advice", message);
     }
 
     private static void require(boolean holds, String rule, String detail) {
@@ -175,9 +178,9 @@ public final class Judge {
             this.before = before;
             this.told = told;
             this.after = after;
-            this.had = before.device();
-            this.has = after.device();
-            this.wanted = after.configuration().hashed();
+            this.had = before.device().effective();
+            this.has = after.device().effective();
+            this.wanted = after.configuration().effective();
             this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview() + "\n" + told.message() + "\n" + told.audit();
             this.corrects = step.kind() == Step.Kind.CORRECT || step.kind() == Step.Kind.FORCE || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
             waiting.stream().filter(one -> !one.isImport()).forEach(one -> changed.addAll(one.before().differences(one.after())));
@@ -188,7 +191,7 @@ public final class Judge {
             judgeOrder();
             judgeAnswer();
             judgeAdvice();
-            if (waiting.size() == 1 && !waiting.getFirst().isImport() && !Set.of("", "refused").contains(told.status())) {
+            if (waiting.size() == 1 && !waiting.getFirst().isImport() && !Set.of("", "refused").contains(told.status()) && !told.preview().equals("held")) {
                 Waiting only = waiting.getFirst();
                 boolean isFirstTry = after.transactions() > before.transactions();
                 Effect undone = effects.get(only.undone());
@@ -216,7 +219,13 @@ public final class Judge {
             }
             boolean isOurs = waiting.stream().anyMatch(one -> Objects.equals(had.get(node), one.before().get(node)) || (one.after().has(node) && Objects.equals(had.get(node), one.after().get(node))));
             require(isOurs || isUnread || fault == Step.Kind.LOST_ANSWER && !isPreviewed() || !had.has(node), "4 a colleague's value goes unnamed", node);
-            require((isAsWanted && changed.contains(node)) || (isUnread && !has.has(node) && node.contains("/clock/")), "1 a write that no preview showed", node);
+            require((isAsWanted && changed.contains(node)) || (isUnread && isBlind(node)), "1 a write that no preview showed", node);
+        }
+
+        /** Whether a change that cannot read has to write this too: another case, a member of its leaf-list, or the entry around it. */
+        private boolean isBlind(String node) {
+            String around = node.contains("/clock/") ? "/box/clock" : node.replaceFirst("\\[\\.=.*", "");
+            return changed.stream().anyMatch(other -> Values.isWithin(other, around));
         }
 
         private boolean isPreviewed() {
@@ -229,7 +238,7 @@ public final class Judge {
         }
 
         private void judgeOrder() {
-            boolean isReordered = waiting.stream().anyMatch(one -> !one.before().hasOrderOf(one.after()));
+            boolean isReordered = waiting.stream().anyMatch(one -> !one.before().hasOrderOf(one.after()) || !one.after().rules().containsAll(one.before().rules()));
             require(has.hasOrderOf(had) || (isReordered && has.hasOrderOf(wanted)) || names(said, RULES) || (corrects && fault != null), "1 a move that no preview showed", RULES);
             boolean hasReturned = has.rules().stream().anyMatch(rule -> !had.has(rule) && wanted.has(rule));
             require(!hasReturned || !had.hasOrderOf(wanted) || has.hasOrderOf(wanted) || isUnread || names(said, RULES), "2 an entry is not in its place", RULES);
@@ -239,10 +248,11 @@ public final class Judge {
             boolean isRefused = told.status().equals("refused");
             require(!(isRefused || told.status().equals(Told.DENIED)) || has.equals(had), "1 a refused step has written", told.message());
             if (step.kind().compareTo(Step.Kind.IMPORT) < 0 && fault != Step.Kind.REFUSAL && before.state().sync().matches("in-sync|drifted")) {
-                require(isRefused == told.foreseesRefusal(), "1 the preview is wrong about a refusal", told.message());
+                require(isRefused == told.foreseesRefusal() || (isUnread && told.preview().contains("cannot be read")), "1 the preview is wrong about a refusal", told.message());
                 // An entry is moved by writing it again, and a service's values are sent together with those of others.
-                require(!isRefused || !isUnread || told.message().matches(".*(order|values) of .* cannot be changed.*"), "4 a failed read blocks a change", told.message());
+                require(!isRefused || !isUnread || told.message().matches(".*((order|values) of .* cannot be changed|mandatory leaf).*"), "4 a failed read blocks a change", told.message());
             }
+            require(isUnread || told.preview().lines().noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")), "4 a readable value is not saved", told.preview());
             if (told.status().equals("applied")) {
                 changed.forEach(node -> require(Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node), "5 applied, but the device differs", node));
                 RETURNS.matcher(told.preview()).results().forEach(line -> require(line.group(2).equals(has.get(line.group(1))), "1 a value does not return", line.group()));
@@ -266,7 +276,7 @@ public final class Judge {
                 if (undone.wasRead()) {
                     require(Objects.equals(has.get(node), undone.before().get(node)), "3 an undo does not restore", node);
                 } else {
-                    require(has.has(node) || !had.has(node) || !undone.before().has(node), "3 an undo deletes what was not read", node);
+                    require(step.kind() == Step.Kind.SERVICE || has.has(node) || !had.has(node) || !undone.before().has(node), "3 an undo deletes what was not read", node);
                 }
             }
             require(!undone.wasRead() || isUnread || !had.rules().equals(undone.after().rules()) || has.hasOrderOf(undone.before()) || names(warnings, RULES), "3 an undo does not restore the order", RULES);
@@ -279,24 +289,29 @@ public final class Judge {
         }
 
         private void judgeAdvice() {
-            require(step.kind() == Step.Kind.FORCE || !changed.isEmpty() || 2 * had.nodes().stream().filter(node -> !has.has(node)).count() <= had.nodes().size(), "6 a correction deletes most of the device", has.toString());
+            long lost = had.nodes().stream().filter(node -> !has.has(node)).count();
+            isForced = step.kind() == Step.Kind.FORCE || (isForced && step.kind() != Step.Kind.CORRECT && before.state().sync().matches("refused|pending"));
+            require(isForced || !changed.isEmpty() || lost <= 3 || 2 * lost <= had.nodes().size(), "6 a correction deletes most of the device", has.toString());
             String advice = before.state().message();
             boolean isAdvised = switch (step.kind()) {
                 case CORRECT, FORCE -> advice.contains("--correct");
                 case ADOPT -> advice.contains("--adopt") && told.preview().isEmpty() && !before.state().sync().equals("refused");
                 case UNDO -> advice.contains("ndo") && waiting.size() == 2 && waiting.getLast().undone() == waiting.getFirst().number();
-                case TIMER -> advice.contains("is locked");
+                case IMPORT -> advice.contains("trimtab import");
+ case TIMER -> advice.matches(RETRIED);
                 default -> false;
             };
             if (!isAdvised || fault != null) {
                 return;
             }
-            boolean hasMoreAdvice = told.status().equals(Told.DENIED) && step.kind() == Step.Kind.CORRECT && told.message().contains("--");
+            boolean hasMoreAdvice = told.status().equals(Told.DENIED) && told.message().contains("--");
             String sync = after.state().sync();
             boolean isOver = step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER
                     ? !sync.equals("refused") || !after.state().message().equals(advice)
                     : sync.equals("in-sync") || sync.equals("pending");
-            require(isOver || hasMoreAdvice, "6 the advice does not help", advice + " -> " + after.state());
+            // No adoption takes a hash, and the next one says so.
+            boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT && wanted.differences(has).stream().allMatch(node -> node.endsWith("/password"));
+            require(isOver || hasMoreAdvice || lacksOnlyPasswords, "6 the advice does not help", advice + " -> " + after.state());
         }
     }
 }

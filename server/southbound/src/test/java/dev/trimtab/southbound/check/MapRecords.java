@@ -32,7 +32,8 @@ record MapRecords(NavigableMap<String, StoredRecord> all) implements RecordStore
         return true;
     }
 
+    /** Leaves out the revisions of imports, which belong to the history. */
     String key() {
-        return all.values().stream().map(one -> one.key() + new String(one.value(), StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
+        return all.values().stream().filter(one -> !one.key().contains("#imported/")).map(one -> one.key() + new String(one.value(), StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
     }
 }

@@ -10,15 +10,18 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ReadBack;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.check.Configurations.Version;
+import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.DevicePreview;
+import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.ImportPlan;
@@ -113,7 +116,7 @@ final class SimulatedServer implements BackendHistory {
         this.isLateSetDue = other.isLateSetDue;
         this.correction = other.correction;
         this.device = other.device;
-        this.records = other.records;
+        this.records = new BackendRecords(store, ID);
     }
 
     Values device() {
@@ -130,8 +133,7 @@ final class SimulatedServer implements BackendHistory {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null) + known.isBehindBacklog() + store.key()
-                + late.values().stream().map(Configurations::values).toList() + log.get(confirmed).key()
+        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null) + known.isBehindBacklog() + store.key() + records.imports().paths() + late.values().stream().map(Configurations::values).toList() + log.get(confirmed).key()
                 + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
     }
 
@@ -202,7 +204,9 @@ final class SimulatedServer implements BackendHistory {
     private Optional<Told> importAll() {
         try {
             DeviceConfiguration found = DeviceConfiguration.of(now(), planner().reads(), state(), false).beside(Configurations.claims(now()), now());
-            return takeOver(ImportPlan.of(found, now(), List.of()).operations(), "");
+            Optional<Told> told = takeOver(ImportPlan.of(found, now(), List.of()).operations(), "");
+            records.imports().add(now().revision(), List.of(Path.ROOT));
+            return told;
         } catch (BackendRefusedException | BackendUnavailableException | FailureException e) {
             return Optional.of(new Told("", false, Told.DENIED, String.valueOf(e.getMessage()), ""));
         }
@@ -210,7 +214,7 @@ final class SimulatedServer implements BackendHistory {
 
     private Optional<Told> adopt() {
         return compare().map(SimulatedServer::drift).filter(drift -> drift.count() > 0)
-                .flatMap(drift -> takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(drift.edits())));
+                .flatMap(drift -> takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(now(), drift.edits())));
     }
 
     private Optional<Told> takeOver(List<Operation> operations, String remark) {
@@ -222,14 +226,15 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private static Drift drift(Observed.Compared found) {
-        return new Drift(Instant.EPOCH, found.edits(), found.edits().size(), found.unfit(), found.leftovers(), found.additions(), found.unknown(), found.orders(), found.hasLostMost());
+        return Drift.of(found, Instant.EPOCH, _ -> true);
     }
 
     private Optional<Told> correct(Step.Kind kind) {
-        if (kind == Step.Kind.FORCE) {
-            return Optional.empty();
+        CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld, null), Instant.EPOCH, null);
+        if (plan.deletesMost() != (kind == Step.Kind.FORCE)) {
+            return Optional.of(new Told("", false, Told.DENIED, plan.checked().reason(), "")).filter(_ -> plan.deletesMost());
         }
-        String preview = compare().stream().flatMap(found -> found.edits().stream()).map(edit -> "! " + edit.path()).collect(Collectors.joining("\n"));
+        String preview = plan.checked().drift().stream().flatMap(found -> found.edits().stream()).map(edit -> "! " + edit.path()).collect(Collectors.joining("\n"));
         isHeld = false;
         correction = kind;
         deliver();
@@ -250,7 +255,7 @@ final class SimulatedServer implements BackendHistory {
         isLateSetDue = false;
         correction = null;
         TargetSnapshot given = log.get(confirmed).snapshot();
-        boolean isSame = sent.size() == 1 && planner().observe(given, false, null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(false).isEmpty();
+        boolean isSame = sent.size() == 1 && planner().observe(given, false, null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(Correction.AUTOMATIC).isEmpty();
         known = Known.NOTHING.found(isSame ? given : null);
         deliver();
         return told("", false);
@@ -262,7 +267,7 @@ final class SimulatedServer implements BackendHistory {
         if (found == null || isHeld) {
             return;
         }
-        if (policy.correctsDrift() && !found.correctable(false).isEmpty()) {
+        if (policy.correctsDrift() && !found.correctable(Correction.AUTOMATIC).isEmpty()) {
             correction = Step.Kind.TIMER;
             deliver();
         } else if (policy.adoptsDrift() && !found.hasLostMost()) {
@@ -283,7 +288,7 @@ final class SimulatedServer implements BackendHistory {
         Observed.Compared found = copy.compare().orElse(null);
         boolean differs = found != null && !found.edits().isEmpty();
         if (isHeld && differs) {
-            return new Told.State("held", "--adopt or --correct");
+            return new Told.State("held", "trimtab import or --correct");
         }
         if (!refusal.isEmpty()) {
             return new Told.State("refused", refusal);
@@ -304,7 +309,7 @@ final class SimulatedServer implements BackendHistory {
         isHeld = false;
         List<LoggedChange> changes = after(log.get(confirmed).snapshot());
         List<Backlog.Step> steps = changes.stream().map(one -> new Backlog.Step(one.revision(), one.transaction(), one.edits().stream().map(Edit::path).toList())).toList();
-        var waiting = new Backlog.Waiting(steps, now(), false, correction != null, correction == null || correction == Step.Kind.TIMER ? null : USER);
+        var waiting = new Backlog.Waiting(steps, now(), false, correction != null, correction == null || correction == Step.Kind.TIMER ? null : USER, correction == Step.Kind.FORCE);
         var goal = new Goal(now(), waiting, known.applied() != null && !known.isBehindBacklog() && correction == null && !isLateSetDue, known, Instant.EPOCH);
         boolean isNew = !sent.contains(transactions());
         try {
@@ -342,7 +347,7 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private void confirm(Plan plan, List<LoggedChange> changes, Evidence evidence) {
-        evidence.noteDeletions(plan, state());
+        evidence.note(plan, state(), () -> changes);
         isHeld = plan.releasesExclusive(state(), () -> changes);
         late.replaceAll((_, one) -> plan.restoration().withoutReleased(one));
         if (isLateSetDue) {

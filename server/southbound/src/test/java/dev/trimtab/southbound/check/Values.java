@@ -110,6 +110,11 @@ public final class Values {
         return new Values(next);
     }
 
+    /** The same, where a default is as good as no value. */
+    Values effective() {
+        return hashed().without(node -> Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1))));
+    }
+
     /** As RFC 7951 JSON. */
     public String json() {
         ObjectNode root = JSON.createObjectNode();

@@ -37,8 +37,7 @@ class LastComparisonTest {
             Map.of(),
             false,
             List.of(new Edit.Delete(NODE, "{}")),
-            true,
-            "");
+            true, false, "");
 
     private static LastComparison after(TargetSnapshot given) {
         var last = new LastComparison();

@@ -1,0 +1,12 @@
+package dev.trimtab.southbound.observe;
+
+/** How much a correction may overwrite. */
+public enum Correction {
+    /** Nobody has asked for it. It deletes no node that has returned, and no value where a default was in use. */
+    AUTOMATIC,
+
+    REQUESTED,
+
+    /** The request also allows it to delete most of the backend's values. */
+    FORCED
+}

@@ -1,0 +1,57 @@
+package dev.trimtab.southbound.records;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The paths at which all of a device's configuration was imported. Thread-safe; calls block. */
+public final class ImportedPaths {
+    /** Beyond this, the oldest are forgotten. */
+    private static final int PATHS_MAX = 1000;
+
+    private static final Codec<Import[]> CODEC = Codec.json(new ObjectMapper(), Import[].class);
+
+    private final Table<Import[]> table;
+    private final String id;
+
+    /** @param revision the target's revision after the import */
+    record Import(long revision, String path) {}
+
+    ImportedPaths(RecordStore store, BackendId backend) {
+        this.table = new Table<>(store, BackendRecords.IMPORTS, CODEC);
+        this.id = backend.toString();
+    }
+
+    public List<Path> paths() {
+        return table.get(id).stream().flatMap(Stream::of).map(one -> Path.parse(one.path())).toList();
+    }
+
+    /** A path that is noted already keeps its earlier revision. */
+    public void add(Revision revision, List<Path> paths) {
+        update(all -> {
+            Map<String, Import> byPath = new LinkedHashMap<>();
+            Stream.concat(all, paths.stream().map(path -> new Import(revision.value(), path.toString())))
+                    .forEach(one -> byPath.putIfAbsent(one.path(), one));
+            return byPath.values().stream().skip(Math.max(0, byPath.size() - PATHS_MAX));
+        });
+    }
+
+    /** Forgets the imports that some changes undo. */
+    public void release(List<LoggedChange> changes) {
+        update(all -> all.filter(one -> changes.stream().noneMatch(change -> change.lineage().undone().value() == one.revision())));
+    }
+
+    private void update(UnaryOperator<Stream<Import>> change) {
+        table.update(id, stored -> Optional.of(change.apply(stored.stream().flatMap(Stream::of)).toArray(Import[]::new)).filter(all -> all.length > 0));
+    }
+}
