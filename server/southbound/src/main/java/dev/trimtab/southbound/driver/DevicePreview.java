@@ -31,6 +31,7 @@ import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         List<BackendPreview> all = new ArrayList<>(trial.apply(plan.change()));
         add(queued(waiting, logged), all);
         plan.restoration().savings().stream().filter(saving -> saving.change().equals(logged)).forEach(saving -> overwritten(saving, plan, all));
-        add(Streams.concat(undoneImport(logged), restored(plan), leftBehind(plan), attributed(plan)), all);
+        add(Streams.concat(undoneImport(logged), unsaved(logged, plan), restored(plan), leftBehind(plan), attributed(plan)), all);
         if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
             add(
@@ -181,6 +182,14 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 logged.edits().stream()
                         .filter(Edit.Put.class::isInstance)
                         .map(edit -> "! " + edit.path() + ": where the device differs, " + then));
+    }
+
+    private Stream<String> unsaved(LoggedChange logged, Plan plan) {
+        Revision undone = logged.lineage().undone();
+        return !plan.removed().isEmpty() && !undone.equals(Revision.NONE) && state().history().mayBeUnsaved(undone)
+                ? Stream.of("! this undoes a change from before the upgrade, and deletes " + StateReport.listed(plan.removed())
+                        + ". If release 0.5.0 or older has sent that change, what the device had there was not saved")
+                : Stream.empty();
     }
 
     private Stream<String> restored(Plan plan) {

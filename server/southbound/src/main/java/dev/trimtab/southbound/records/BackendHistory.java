@@ -17,6 +17,9 @@ public interface BackendHistory {
     /** What the backend had where a revision has overwritten it; empty if that is unknown. */
     Optional<List<Overwritten.Node>> overwritten(Revision revision);
 
+    /** Whether a revision has no saved values, and may be from a release that saved none. */
+    boolean mayBeUnsaved(Revision revision);
+
     boolean wasApplied(long transaction);
 
     /** Whether retention has deleted an undo between a revision and the changes that lead to a configuration. */

@@ -27,6 +27,7 @@ public final class Overwritten {
 
     private final ConfigStore store;
     private final Table<byte[]> table;
+    private final Since since;
     private final AtomicLong prunedBelow = new AtomicLong();
 
     /** The names are stored. */
@@ -53,9 +54,32 @@ public final class Overwritten {
         }
     }
 
+    /**
+     * The transactions that this release has found in the log. Releases before 0.6.0 saved nothing, and their transactions have no mark.
+     *
+     * @param last the newest of them
+     * @param areUnsaved whether only such releases have delivered them. Otherwise any of them may be one of those
+     */
+    record Since(long last, boolean areUnsaved) {}
+
+    /** The first call on a store notes its end. It comes before any delivery. */
     public Overwritten(ConfigStore store) {
         this.store = store;
+        this.since = since(store);
         this.table = new Table<>(store, PREFIX, Codec.BYTES);
+    }
+
+    private static Since since(ConfigStore store) {
+        var now = new Since(store.lastIndex(), !store.held().isEmpty() && store.records(BackendRecords.LOCATIONS).isEmpty());
+        try {
+            return new Table<>(store, BackendRecords.FACTS + "#since", Codec.json(new ObjectMapper(), Since.class)).getOrCreate(Table.ONLY, () -> now);
+        } catch (FailureException _) { // a full disk stops no delivery
+            return now;
+        }
+    }
+
+    Since since() {
+        return since;
     }
 
     /** Empty if it is unknown what the device had. */

@@ -24,7 +24,14 @@ record StoredHistory(BackendContext context) implements BackendHistory {
 
     @Override
     public Optional<List<Overwritten.Node>> overwritten(Revision revision) {
-        return context.overwritten().by(context.id(), revision);
+        return context.overwritten().by(context.id(), revision)
+                .filter(nodes -> !(nodes.isEmpty() && context.overwritten().since().areUnsaved() && mayBeUnsaved(revision)));
+    }
+
+    @Override
+    public boolean mayBeUnsaved(Revision revision) {
+        return before(context.overwritten().since().last() + 1).limit(1).anyMatch(last -> last.revision().compareTo(revision) >= 0)
+                && context.overwritten().by(context.id(), revision).equals(Optional.of(List.of()));
     }
 
     @Override

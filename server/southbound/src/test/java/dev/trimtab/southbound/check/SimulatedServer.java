@@ -395,6 +395,11 @@ final class SimulatedServer implements BackendHistory {
     }
 
     @Override
+    public boolean mayBeUnsaved(Revision revision) {
+        return false;
+    }
+
+    @Override
     public boolean wasApplied(long transaction) {
         return transaction <= confirmed;
     }
