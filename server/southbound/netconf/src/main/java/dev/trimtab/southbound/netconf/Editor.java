@@ -31,7 +31,7 @@ final class Editor {
                         settings.usesRemove() && session.isBase11()
                                 ? new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.IN_SHOWN_ENTRIES, move)
                                 : new EditStyle(EditStyle.Removal.DELETE, EditStyle.Hidden.NOWHERE, move));
-        this.style = settings.usesInsert() ? liked : new EditStyle(liked.removal(), liked.hidden(), move);
+        this.style = settings.usesInsert() ? liked : liked.with(move);
     }
 
     Backend.Habits habits() {
@@ -44,7 +44,7 @@ final class Editor {
 
     /** Reads the places of a change, if the plan needs them. */
     EditPlan.Edits write(XmlData codec, EditPlan plan) throws IOException, RpcException {
-        SubtreeFilter filter = plan.filter().orElse(null);
+        SubtreeFilter filter = plan.filter(style).orElse(null);
         return plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
     }
 

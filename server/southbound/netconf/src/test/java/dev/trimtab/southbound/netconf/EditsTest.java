@@ -53,6 +53,8 @@ class EditsTest {
               }
             }""", true))));
     static final XmlData CODEC = new XmlData(MODEL);
+    private static final EditStyle STYLE =
+            new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS);
     private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
 
     static BackendChange update(String path, String json) {
@@ -65,11 +67,7 @@ class EditsTest {
     }
 
     private static List<String> edits(BackendChange change, String present) throws IOException {
-        return new EditPlan(CODEC, change)
-                .edits(
-                        data(present),
-                        new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS))
-                .main();
+        return new EditPlan(CODEC, change).edits(data(present), STYLE).main();
     }
 
     @Test
@@ -100,7 +98,7 @@ class EditsTest {
         BackendChange change = update("/address[ip=2001:db8::1]/length", "48");
         String entry = "<address xmlns=\"urn:m\"><ip>2001:DB8:0::1</ip><length>%d</length></address>";
 
-        assertThat(new EditPlan(CODEC, change).filter()).isPresent();
+        assertThat(new EditPlan(CODEC, change).filter(STYLE)).isPresent();
         assertThat(edits(change, entry.formatted(64))).containsExactly(entry.formatted(48));
     }
 

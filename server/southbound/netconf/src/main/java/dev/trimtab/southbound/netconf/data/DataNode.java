@@ -260,6 +260,18 @@ public final class DataNode {
         }
     }
 
+    /** Whether a child of this name is more than containers without presence. */
+    boolean hasData(SchemaNode member) {
+        return instances(member).values().stream()
+                .anyMatch(child -> member.kind() != Kind.CONTAINER
+                        || member.presence()
+                        || child.members().stream().anyMatch(child::hasData));
+    }
+
+    void remove(SchemaNode member) {
+        children.remove(member);
+    }
+
     /** Removes an entry, or without keys all children of that name. */
     void remove(PathElement element) {
         DataNode like = named(schema, element);

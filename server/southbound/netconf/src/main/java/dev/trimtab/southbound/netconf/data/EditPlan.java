@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,30 +48,38 @@ public final class EditPlan {
 
     /** Refuses the change if it writes an entry with a key that has a fault. */
     public void refuseKeys(Function<String, Optional<String>> fault) {
-        writtenKeys()
+        written(SchemaNode::isKey)
                 .forEach(key -> fault.apply(key.value()).ifPresent(reason -> {
                     throw new UnwritableException(key.schema().path(), reason);
                 }));
     }
 
-    private Stream<DataNode> writtenKeys() {
-        return Stream.concat(replacements.stream(), updates.stream()).flatMap(write -> keysBelow(write.tree()));
+    private Stream<Write> writes() {
+        return Stream.concat(replacements.stream(), updates.stream());
     }
 
-    private static Stream<DataNode> keysBelow(DataNode node) {
-        return node.schema().isKey() ? Stream.of(node) : node.children().flatMap(EditPlan::keysBelow);
+    private Stream<DataNode> written(Predicate<SchemaNode> isWanted) {
+        return writes().flatMap(write -> below(write.tree(), isWanted));
     }
 
-    /** The subtrees to read first; empty if the change only sets leaves, below keys that the device cannot spell in another way. */
-    public Optional<SubtreeFilter> filter() {
+    private static Stream<DataNode> below(DataNode node, Predicate<SchemaNode> isWanted) {
+        return isWanted.test(node.schema())
+                ? Stream.of(node)
+                : node.children().flatMap(child -> below(child, isWanted));
+    }
+
+    /**
+     * The subtrees to read first. Empty if the change only sets leaves, below keys that the device cannot spell in another way, and need not
+     * remove a case.
+     */
+    public Optional<SubtreeFilter> filter(EditStyle style) {
+        boolean needsCases = style.removesOldCase()
+                && written(node -> !node.choices().isEmpty()).findAny().isPresent();
         if (deletes.isEmpty()
-                && writtenKeys().noneMatch(key -> key.schema().type().hasCanonicalForm())
-                && Stream.concat(replacements.stream(), updates.stream())
-                        .allMatch(write -> codec.root()
-                                        .descendant(write.path())
-                                        .orElseThrow()
-                                        .kind()
-                                == Kind.LEAF)) {
+                && !needsCases
+                && written(SchemaNode::isKey).noneMatch(key -> key.schema().type().hasCanonicalForm())
+                && writes().allMatch(write ->
+                        codec.root().descendant(write.path()).orElseThrow().kind() == Kind.LEAF)) {
             return Optional.empty();
         }
         var filter = new SubtreeFilter(codec.root());
@@ -78,6 +87,9 @@ public final class EditPlan {
         replacements.forEach(write -> filter.add(write.path()));
         updates.forEach(
                 write -> filter.addAll(write.tree(), write.path().elements().size()));
+        if (needsCases) {
+            filter.addOtherCases();
+        }
         return Optional.of(filter);
     }
 
@@ -111,13 +123,20 @@ public final class EditPlan {
                 after.make(write.path().parent())
                         .put(requireNonNull(write.tree().find(write.path())));
             }
+            OldCases.remove(after, write.tree());
         }
-        updates.forEach(write -> after.merge(write.tree()));
+        for (Write write : updates) {
+            after.merge(write.tree());
+            OldCases.remove(after, write.tree());
+        }
         codec.values().keepSpelling(before, after);
         var writer = new EditWriter(codec, style);
         List<String> unseen = new ArrayList<>();
         Map<Path, DataNode> inUnseen =
                 style.hidden() == EditStyle.Hidden.NOWHERE ? Map.of() : assumePresent(before, after);
+        if (style.removesOldCase() && style.removal() == EditStyle.Removal.REMOVE) {
+            OldCases.assumeImplicit(before, after);
+        }
         if (style.hidden() == EditStyle.Hidden.EVERYWHERE) {
             inUnseen.forEach((anchor, tree) -> unseen.addAll(writer.between(tree, only(anchor))));
         }

@@ -3,8 +3,17 @@ package dev.trimtab.southbound.netconf.data;
 /**
  * How edits are written for a device.
  *
+ * @param removesOldCase whether an edit that creates a case of a choice must also remove the case that the device has
  */
-public record EditStyle(Removal removal, Hidden hidden, Move move) {
+public record EditStyle(Removal removal, Hidden hidden, Move move, boolean removesOldCase) {
+    public EditStyle(Removal removal, Hidden hidden, Move move) {
+        this(removal, hidden, move, false);
+    }
+
+    public EditStyle with(Move other) {
+        return new EditStyle(removal, hidden, other, removesOldCase);
+    }
+
     /** Where a node is removed although a read does not show it. */
     public enum Hidden {
         NOWHERE,

@@ -59,28 +59,21 @@ record EditWriter(XmlData codec, EditStyle style) {
      * An edit must not name two cases of a choice, and creating one deletes the others. A new case without data creates nothing, so there the
      * old one is named instead. Source: RFC 7950, sections 7.9 and 8.3.1.
      */
-    private static Set<SchemaNode> unnamedCases(DataNode before, DataNode after) {
+    private Set<SchemaNode> unnamedCases(DataNode before, DataNode after) {
         Set<SchemaNode> unnamed = new HashSet<>();
         for (SchemaNode member : after.members()) {
             if (before.instances(member).isEmpty()) {
                 List<SchemaNode> old = Nodes.inOtherCases(member).stream()
                         .filter(other -> !before.instances(other).isEmpty())
                         .toList();
-                if (!old.isEmpty()) {
-                    unnamed.addAll(
-                            after.instances(member).values().stream().anyMatch(EditWriter::hasData)
-                                    ? old
-                                    : List.of(member));
+                if (!old.isEmpty() && !after.hasData(member)) {
+                    unnamed.add(member);
+                } else if (!style.removesOldCase()) {
+                    unnamed.addAll(old);
                 }
             }
         }
         return unnamed;
-    }
-
-    private static boolean hasData(DataNode node) {
-        return node.schema().kind() != Kind.CONTAINER
-                || node.schema().presence()
-                || node.children().anyMatch(EditWriter::hasData);
     }
 
     /** From the first entry that is out of place, all of an ordered list are appended. */

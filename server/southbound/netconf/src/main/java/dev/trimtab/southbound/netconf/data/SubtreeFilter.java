@@ -5,6 +5,7 @@ import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,6 +53,14 @@ public final class SubtreeFilter {
             boolean isOrdered = child.schema().orderedByUser() && depthOfValue <= 0;
             DataNode selected = isOrdered ? new DataNode(child.schema(), "") : child;
             child(selected).addAll(selected, depthOfValue - 1);
+        }
+    }
+
+    /** Also selects the other cases of each choice on the way to a selected node. */
+    void addOtherCases() {
+        for (SchemaNode member : List.copyOf(children.keySet())) {
+            children.getOrDefault(member, Map.of()).values().forEach(SubtreeFilter::addOtherCases);
+            Nodes.inOtherCases(member).forEach(other -> child(new DataNode(other, "")).isWhole = true);
         }
     }
 

@@ -22,12 +22,16 @@ final class Netopeer2 implements Profile {
         return true;
     }
 
-    /** NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. It takes {@code insert} in the candidate too. */
+    /**
+     * NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. The
+     * candidate takes {@code insert}. It keeps the old case of a choice beside a new one, and is then not valid.
+     */
     @Override
     public EditStyle style(EditStyle usual) {
         return new EditStyle(
                 usual.removal(),
                 usual.hidden() == EditStyle.Hidden.NOWHERE ? usual.hidden() : EditStyle.Hidden.EVERYWHERE,
-                EditStyle.Move.INSERT);
+                EditStyle.Move.INSERT,
+                true);
     }
 }
