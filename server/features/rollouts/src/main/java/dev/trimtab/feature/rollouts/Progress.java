@@ -8,10 +8,12 @@ import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class Progress {
     /** In the context, once the members have confirmed that. Somebody may skip the steps that go back. */
     static final String WENT_BACK = "wentBack";
-
-    static final String NOT_BACK = "it could not go back: ";
 
     private final Instance instance;
     private final @Nullable Rollout rollout;
@@ -164,9 +164,8 @@ public final class Progress {
     /** Why it has stopped or goes back, and who was not reached. */
     public Optional<String> message() {
         Optional<String> problem = Optional.ofNullable(instance.state().problem())
+                .filter(_ -> !hasOvercomeFailure())
                 .map(Problem::toString)
-                .filter(text ->
-                        !(text.contains(NOT_BACK) && instance.state().context().has(WENT_BACK)))
                 .or(() -> rollout().map(Rollout::problem))
                 .or(() -> rollout()
                         .filter(one -> !isOfBundle() && !one.failed().isEmpty())
@@ -174,6 +173,20 @@ public final class Progress {
                                 + HealthCheck.names(one.failed().keySet())));
         return Stream.concat(problem.stream(), rollout().filter(_ -> !isOfBundle()).map(Rollout::note).stream())
                 .reduce((first, second) -> first + "; " + second);
+    }
+
+    /** Whether it has gone back after a step failed on the way. The instance keeps the problem of that step. */
+    private boolean hasOvercomeFailure() {
+        Set<String> done = new HashSet<>();
+        for (State.Step step : instance.state().steps().reversed()) {
+            if (step.result() == State.Result.FAILED) {
+                return done.contains(step.task())
+                        && !isCancelled()
+                        && instance.state().context().has(WENT_BACK);
+            }
+            done.add(step.task());
+        }
+        return false;
     }
 
     /** @param subject null if it cannot be read */

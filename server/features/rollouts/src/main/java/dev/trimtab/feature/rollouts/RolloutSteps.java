@@ -415,7 +415,7 @@ public final class RolloutSteps {
             throw new ProblemException(Problem.standard(
                     "communication",
                     502,
-                    Progress.NOT_BACK + HealthCheck.names(keeping) + " may still have the change"));
+                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
         }
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
