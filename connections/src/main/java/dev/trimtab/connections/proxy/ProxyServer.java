@@ -165,7 +165,7 @@ public record ProxyServer(String name, URI url, String username, String password
     }
 
     private ProxyException unreachable(HostPort destination, String why) {
-        return new ProxyException(name, ProxyException.NO_DESTINATION + " " + destination + ": " + why);
+        return new ProxyException(name, "answers, but cannot reach " + destination + ": " + why);
     }
 
     /** Leaves out the login. */

@@ -74,6 +74,7 @@ public final class BackendAlarms implements AlarmSource {
     private final TargetFindings found;
     private final SystemSection<ProxyList> proxyList;
     private final Multiset<TargetId> unsettled = TreeMultiset.create();
+    private ProxyAlarms proxies = ProxyAlarms.NONE;
     private volatile List<TargetId> notInSync = List.of();
 
     /** Made when this node begins to lead; adapters tell of their systems a little later. */
@@ -139,17 +140,17 @@ public final class BackendAlarms implements AlarmSource {
     @Override
     public void check(Findings findings) {
         boolean isStarting = clock.instant().isBefore(started.plus(STARTING));
-        var proxies = ProxyAlarms.of(targets);
+        proxies = proxies.next(ProxyAlarms.errors(targets), clock.instant());
         proxies.check(proxyList.in(targets).byName().keySet(), findings);
         found.check(
                 List.of(isStarting, proxies),
-                (view, own) -> check(view.snapshot().target(), new Unknown(isStarting), proxies, own),
+                (view, own) -> check(view.snapshot().target(), new Unknown(isStarting), own),
                 findings);
         unsettled.elementSet().removeIf(target -> targets.findLoaded(target).isEmpty());
         notInSync = List.copyOf(unsettled);
     }
 
-    private void check(TargetId target, Unknown unknown, ProxyAlarms proxies, Findings findings) {
+    private void check(TargetId target, Unknown unknown, Findings findings) {
         DataNode state = status(targets, target);
         Map<String, DataNode> named = state.entries("backend", "name");
         unsettled.setCount(target, 0);
