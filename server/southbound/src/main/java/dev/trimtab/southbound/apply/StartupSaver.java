@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.apply;
 
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.SaveMode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
@@ -14,8 +15,6 @@ import java.util.Optional;
 
 /** Says when a device's restart would lose changes, and saves them if the settings ask for that. Not thread-safe. */
 public final class StartupSaver {
-    private static final String FAILED = "saving has failed, and is tried again: ";
-
     private static final String WAITING = "changes are not saved yet: ";
 
     private static final String UNTIL_IN_SYNC = "the server saves when the device is in sync";
@@ -58,6 +57,24 @@ public final class StartupSaver {
         } else {
             unreachable();
         }
+    }
+
+    /** What a dry run has to say about the save that follows the change. Has no side effects, but may read the device. */
+    public static Optional<String> warning(BackendContext context, Backend backend) {
+        return warning(context.connection(), backend);
+    }
+
+    static Optional<String> warning(ConnectionSettings connection, Backend backend) {
+        if (connection.isObserved() || (connection.saveMode() != SaveMode.BY_SERVER && !backend.savesAfterSet())) {
+            return Optional.empty();
+        }
+        return switch (backend.compareStartup()) {
+            case SAME -> Optional.empty();
+            case DIFFERS ->
+                Optional.of("the device has unsaved edits, and the save after this change also stores them in startup");
+            case UNKNOWN ->
+                Optional.of("the save after this change also stores any unsaved edits of others in startup");
+        };
     }
 
     /** Called before a plan is applied. One that sends nothing, as an import's, leads to no save. */
@@ -132,7 +149,7 @@ public final class StartupSaver {
             clear();
             return Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
-            String reason = FAILED + e.getMessage();
+            String reason = "saving has failed, and is tried again: " + e.getMessage();
             context.report().unsaved(UnsavedCause.FAILED, reason);
             nextTry = context.clock().instant().plus(RETRY);
             return Optional.of(reason);

@@ -45,6 +45,23 @@ public interface Backend extends AutoCloseable {
         throw new BackendRefusedException("the server knows no way to save there");
     }
 
+    /** Whether {@link #set} ends with saving the whole running configuration, in this session. Does not block. */
+    default boolean savesAfterSet() {
+        return false;
+    }
+
+    /** How a device's startup configuration compares with its running one. */
+    enum Startup {
+        SAME,
+        DIFFERS,
+        UNKNOWN
+    }
+
+    /** Reads both configurations, if the device shows them. Has no side effects; may be asked from any thread. */
+    default Startup compareStartup() {
+        return Startup.UNKNOWN;
+    }
+
     /** Whether the protocol has confirmed commits that end with their session. A device may still lack a {@link #rollbackTimer}. */
     default boolean hasSessionRollback() {
         return false;

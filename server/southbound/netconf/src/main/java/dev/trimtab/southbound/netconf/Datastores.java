@@ -256,9 +256,13 @@ final class Datastores {
         }
     }
 
+    boolean saves() {
+        return settings.savesStartup() && profile.needsSave(session);
+    }
+
     private void save() throws IOException, BackendRefusedException, BackendUnavailableException {
         try {
-            if (settings.savesStartup()) {
+            if (saves()) {
                 profile.save(session);
             }
         } catch (RpcException e) {

@@ -20,7 +20,9 @@ import dev.trimtab.southbound.netconf.data.JsonData;
 import dev.trimtab.southbound.netconf.data.SubtreeFilter;
 import dev.trimtab.southbound.netconf.data.UnwritableException;
 import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +72,33 @@ final class NetconfBackend implements Backend {
             datastores.change(codec.get(), change, within);
         } catch (UnwritableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public boolean savesAfterSet() {
+        return connection.live().filter(live -> live.datastores().saves()).isPresent();
+    }
+
+    @Override
+    public Startup compareStartup() {
+        try {
+            return compareStartup(connection.reader());
+        } catch (IOException | BackendUnavailableException _) {
+            return Startup.UNKNOWN;
+        }
+    }
+
+    /** A save also stores the modules that the target's model lacks, so the replies are compared as XML. */
+    static Startup compareStartup(NetconfSession reader) throws IOException {
+        if (!reader.has("startup")) {
+            return Startup.UNKNOWN;
+        }
+        try {
+            XmlElement startup = reader.data("<get-config><source><startup/></source></get-config>");
+            return startup.hasContentOf(reader.running(Optional.empty())) ? Startup.SAME : Startup.DIFFERS;
+        } catch (RpcException _) {
+            return Startup.UNKNOWN;
         }
     }
 

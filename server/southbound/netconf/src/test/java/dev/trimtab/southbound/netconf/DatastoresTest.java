@@ -10,6 +10,7 @@ import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -78,6 +79,41 @@ class DatastoresTest {
 
         assertThat(outcome != null).as("%s", outcome).isEqualTo(isRefused);
         assertThat(running.operations()).containsExactly("lock", "get-config", "edit-config", "unlock");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            <data><a>1</a><b><c>1</c><c>2</c></b></data>               | SAME
+            <data> <b> <c>1</c> <c>2</c> </b> <a>1</a> </data>         | SAME
+            <data><a>2</a><b><c>1</c><c>2</c></b></data>               | DIFFERS
+            <data><a>1</a><b><c>2</c><c>1</c></b></data>               | DIFFERS
+            <data><a>1</a><b><c>1</c></b></data>                       | DIFFERS
+            <data><a xmlns='urn:x'>1</a><b><c>1</c><c>2</c></b></data> | DIFFERS
+            <data><a inactive='1'>1</a><b><c>1</c><c>2</c></b></data>  | DIFFERS
+            <rpc-error><error-tag>access-denied</error-tag></rpc-error> | UNKNOWN
+            """)
+    void startupIsComparedWithRunningByReadsAlone(String startup, Backend.Startup expected) throws Exception {
+        device.answers(startup, "<data><a>1</a><b><c>1</c><c>2</c></b></data>");
+
+        assertThat(NetconfBackend.compareStartup(device.open())).isEqualTo(expected);
+        assertThat(device.operations()).containsOnly("get-config");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "netconf-generic, startup, true, true",
+        "netconf-generic, startup, false, false",
+        "netconf-generic, candidate, true, false",
+        "ios-xe, candidate, true, true"
+    })
+    void savesIfTheDeviceNeedsItAndTheSettingsAllowIt(String profile, String capability, String setting, boolean saves)
+            throws Exception {
+        NetconfSession session = new ScriptedDevice("base:1.0", "capability:" + capability + ":1.0").open();
+        session.begin(Profiles.choose(profile, List.of()));
+        var settings = NetconfSettings.of(profile, leaf -> Optional.of(setting).filter(_ -> leaf.equals("save-startup")));
+
+        assertThat(new Datastores(session, settings, LEADER, new LostSession.Earlier(List.of())).saves())
+                .isEqualTo(saves);
     }
 
     @Test

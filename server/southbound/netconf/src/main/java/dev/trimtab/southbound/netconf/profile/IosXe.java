@@ -22,6 +22,11 @@ final class IosXe implements Profile {
         return capability.startsWith(CISCO_IA);
     }
 
+    @Override
+    public boolean needsSave(NetconfSession session) {
+        return true;
+    }
+
     /** It has no startup datastore. Its own RPC answers with a sentence. */
     @Override
     public void save(NetconfSession session) throws IOException, RpcException {

@@ -51,11 +51,14 @@ public interface Profile {
         return false;
     }
 
+    /** Whether the running configuration outlasts a restart only after a {@link #save}. */
+    default boolean needsSave(NetconfSession session) {
+        return session.has("startup");
+    }
+
     /** Makes the running configuration outlast a restart. */
     default void save(NetconfSession session) throws IOException, RpcException {
-        if (session.has("startup")) {
-            session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
-        }
+        session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
     }
 
     /** Whether the device may be asked for the text of a module. */

@@ -1,8 +1,10 @@
 package dev.trimtab.southbound.netconf.xml;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ public record XmlElement(
         List<XmlElement> children,
         Scope scope,
         Map<String, String> attributes) {
+    private static final Comparator<XmlElement> BY_NAME =
+            Comparator.comparing(XmlElement::name).thenComparing(XmlElement::namespace);
+
     /** The namespaces that an element declares, by their prefixes. */
     public record Scope(
             Map<String, String> declared, @Nullable Scope outer) {
@@ -47,6 +52,23 @@ public record XmlElement(
     /** Itself and all its descendants, in the order of the document. */
     public Stream<XmlElement> everything() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(XmlElement::everything));
+    }
+
+    /** Whether both have the same text and descendants. Only the order of siblings with the same name counts. */
+    public boolean hasContentOf(XmlElement other) {
+        List<XmlElement> own = sorted();
+        List<XmlElement> others = other.sorted();
+        return text.equals(other.text)
+                && own.size() == others.size()
+                && IntStream.range(0, own.size()).allMatch(i -> own.get(i).isLike(others.get(i)));
+    }
+
+    private boolean isLike(XmlElement other) {
+        return BY_NAME.compare(this, other) == 0 && attributes.equals(other.attributes) && hasContentOf(other);
+    }
+
+    private List<XmlElement> sorted() {
+        return children.stream().sorted(BY_NAME).toList();
     }
 
     /** The same with another namespace and other children. */
