@@ -31,7 +31,7 @@ final class Editor {
                         settings.usesRemove() && session.isBase11()
                                 ? new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.IN_SHOWN_ENTRIES, move)
                                 : new EditStyle(EditStyle.Removal.DELETE, EditStyle.Hidden.NOWHERE, move));
-        this.style = settings.usesInsert() ? liked : liked.with(move);
+        this.style = liked.move() == EditStyle.Move.INSERT && !settings.usesInsert() ? liked.with(move) : liked;
     }
 
     Backend.Habits habits() {

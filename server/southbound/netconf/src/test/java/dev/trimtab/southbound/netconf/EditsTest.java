@@ -17,6 +17,7 @@ import dev.trimtab.southbound.netconf.data.EditPlan;
 import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.data.JsonData;
 import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.profile.Profiles;
 import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
@@ -91,6 +92,19 @@ class EditsTest {
         assertThat(edits.getFirst())
                 .containsSubsequence(
                         "insert=\"before\"", "[list:id=", "new", "insert=\"before\"", "[list:id=", "moved");
+    }
+
+    @Test
+    void netconfdGetsNoReorderOfATopLevelLeafList() throws IOException {
+        EditStyle style = Profiles.choose("netconfd", List.of()).style(STYLE);
+        XmlElement present = data("<hop>a</hop><hop>b</hop>");
+
+        assertThatThrownBy(() -> new EditPlan(CODEC, update("/hop", "[\"b\",\"a\"]")).edits(present, style))
+                .hasMessageContainingAll("/hop", "cannot reorder");
+        assertThat(new EditPlan(CODEC, update("/hop", "[\"a\",\"b\",\"c\"]"))
+                        .edits(present, style)
+                        .main())
+                .containsExactly("<hop xmlns=\"urn:m\">c</hop>");
     }
 
     @Test

@@ -36,6 +36,8 @@ public record EditStyle(Removal removal, Hidden hidden, Move move, boolean remov
     public enum Move {
         /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */
         TWO_EDITS,
+        /** The same, but a value of a leaf-list at the top of a module cannot move. */
+        TWO_EDITS_BELOW_TOP,
         /** With the attribute {@code insert}. */
         INSERT,
         /** One edit deletes and adds it. */

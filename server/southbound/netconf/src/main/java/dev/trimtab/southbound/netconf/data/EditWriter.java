@@ -147,8 +147,15 @@ record EditWriter(XmlData codec, EditStyle style) {
 
     private void move(DataNode old, DataNode node, Edits edits) {
         requireKnown(old);
+        if (style.move() == EditStyle.Move.TWO_EDITS_BELOW_TOP
+                && old.schema().kind() == Kind.LEAF_LIST
+                && requireNonNull(old.schema().parent()).kind() == Kind.ROOT) {
+            throw new UnwritableException(
+                    old.schema().path(),
+                    "the device cannot reorder a top-level leaf-list in one commit. Undo this change, delete the leaf-list, and then set it");
+        }
         switch (style.move()) {
-            case TWO_EDITS -> {
+            case TWO_EDITS, TWO_EDITS_BELOW_TOP -> {
                 edits.first().append(removal(old));
                 edits.main().append(codec.write(node, ""));
             }

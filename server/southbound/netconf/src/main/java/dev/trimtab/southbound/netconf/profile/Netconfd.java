@@ -46,13 +46,15 @@ final class Netconfd implements Profile {
         return !module.equals("ietf-netconf");
     }
 
-    /** It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry that it has. */
+    /**
+     * It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry that it has. Its commit
+     * merges the top nodes one by one, and answers "duplicate entry" for a value that was removed and added there.
+     */
     @Override
     public EditStyle style(EditStyle usual) {
-        return new EditStyle(
-                usual.removal(),
-                EditStyle.Hidden.NOWHERE,
-                usual.move() == EditStyle.Move.INSERT ? EditStyle.Move.ONE_EDIT : usual.move());
+        EditStyle.Move move =
+                usual.move() == EditStyle.Move.TWO_EDITS ? EditStyle.Move.TWO_EDITS_BELOW_TOP : EditStyle.Move.ONE_EDIT;
+        return new EditStyle(usual.removal(), EditStyle.Hidden.NOWHERE, move);
     }
 
     @Override
