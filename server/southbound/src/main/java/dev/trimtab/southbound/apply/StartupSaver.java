@@ -59,7 +59,7 @@ public final class StartupSaver {
         }
     }
 
-    /** What a dry run has to say about the save that follows the change. Has no side effects, but may read the device. */
+    /** What a dry run says about the save after the change. Has no side effects, but may read the device. */
     public static Optional<String> warning(BackendContext context, Backend backend) {
         return warning(context.connection(), backend);
     }

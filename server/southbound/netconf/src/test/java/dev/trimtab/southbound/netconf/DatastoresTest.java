@@ -110,7 +110,8 @@ class DatastoresTest {
             throws Exception {
         NetconfSession session = new ScriptedDevice("base:1.0", "capability:" + capability + ":1.0").open();
         session.begin(Profiles.choose(profile, List.of()));
-        var settings = NetconfSettings.of(profile, leaf -> Optional.of(setting).filter(_ -> leaf.equals("save-startup")));
+        var settings =
+                NetconfSettings.of(profile, leaf -> Optional.of(setting).filter(_ -> leaf.equals("save-startup")));
 
         assertThat(new Datastores(session, settings, LEADER, new LostSession.Earlier(List.of())).saves())
                 .isEqualTo(saves);

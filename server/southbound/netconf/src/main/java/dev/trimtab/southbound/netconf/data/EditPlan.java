@@ -69,8 +69,8 @@ public final class EditPlan {
     }
 
     /**
-     * The subtrees to read first. Empty if the change only sets leaves, below keys that the device cannot spell in another way, and need not
-     * remove a case.
+     * The subtrees to read first. Empty if the change only sets leaves, below keys that the device cannot spell in
+     * another way, and need not remove a case.
      */
     public Optional<SubtreeFilter> filter(EditStyle style) {
         boolean needsCases = style.removesOldCase()

@@ -152,7 +152,8 @@ record EditWriter(XmlData codec, EditStyle style) {
                 && requireNonNull(old.schema().parent()).kind() == Kind.ROOT) {
             throw new UnwritableException(
                     old.schema().path(),
-                    "the device cannot reorder a top-level leaf-list in one commit. Undo this change, delete the leaf-list, and then set it");
+                    "the device cannot reorder a top-level leaf-list in one commit. "
+                            + "Undo this change, delete the leaf-list, and then set it");
         }
         switch (style.move()) {
             case TWO_EDITS, TWO_EDITS_BELOW_TOP -> {

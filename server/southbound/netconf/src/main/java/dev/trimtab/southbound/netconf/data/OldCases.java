@@ -27,7 +27,7 @@ final class OldCases {
         }
     }
 
-    /** Adds those to {@code before} that the device has without showing them: defaults, and containers without presence. */
+    /** Adds those to {@code before} that a device has but does not show: defaults and non-presence containers. */
     static void assumeImplicit(DataNode before, DataNode after) {
         for (SchemaNode member : after.members()) {
             if (before.instances(member).isEmpty() && after.hasData(member)) {

@@ -47,8 +47,9 @@ final class Netconfd implements Profile {
     }
 
     /**
-     * It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry that it has. Its commit
-     * merges the top nodes one by one, and answers "duplicate entry" for a value that was removed and added there.
+     * It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry
+     * that it has. Its commit merges the top nodes one by one, and answers "duplicate entry" for a value that was
+     * removed and added there.
      */
     @Override
     public EditStyle style(EditStyle usual) {

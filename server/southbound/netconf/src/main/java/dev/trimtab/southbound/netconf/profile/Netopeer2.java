@@ -23,8 +23,9 @@ final class Netopeer2 implements Profile {
     }
 
     /**
-     * NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. The
-     * candidate takes {@code insert}. It keeps the old case of a choice beside a new one, and is then not valid.
+     * NACM may let an account write entries that it cannot read. For one that does not exist, the answer is
+     * {@code data-missing}. The candidate takes {@code insert}. It keeps the old case of a choice beside a new one, and
+     * is then not valid.
      */
     @Override
     public EditStyle style(EditStyle usual) {
