@@ -17,6 +17,7 @@ import dev.trimtab.southbound.netconf.data.EditPlan;
 import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.data.JsonData;
 import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.profile.Profiles;
 import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
@@ -53,6 +54,8 @@ class EditsTest {
               }
             }""", true))));
     static final XmlData CODEC = new XmlData(MODEL);
+    private static final EditStyle STYLE =
+            new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS);
     private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
 
     static BackendChange update(String path, String json) {
@@ -65,11 +68,7 @@ class EditsTest {
     }
 
     private static List<String> edits(BackendChange change, String present) throws IOException {
-        return new EditPlan(CODEC, change)
-                .edits(
-                        data(present),
-                        new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS))
-                .main();
+        return new EditPlan(CODEC, change).edits(data(present), STYLE).main();
     }
 
     @Test
@@ -96,11 +95,24 @@ class EditsTest {
     }
 
     @Test
+    void netconfdGetsNoReorderOfATopLevelLeafList() throws IOException {
+        EditStyle style = Profiles.choose("netconfd", List.of()).style(STYLE);
+        XmlElement present = data("<hop>a</hop><hop>b</hop>");
+
+        assertThatThrownBy(() -> new EditPlan(CODEC, update("/hop", "[\"b\",\"a\"]")).edits(present, style))
+                .hasMessageContainingAll("/hop", "cannot reorder");
+        assertThat(new EditPlan(CODEC, update("/hop", "[\"a\",\"b\",\"c\"]"))
+                        .edits(present, style)
+                        .main())
+                .containsExactly("<hop xmlns=\"urn:m\">c</hop>");
+    }
+
+    @Test
     void keyKeepsTheSpellingOfTheDevice() throws IOException {
         BackendChange change = update("/address[ip=2001:db8::1]/length", "48");
         String entry = "<address xmlns=\"urn:m\"><ip>2001:DB8:0::1</ip><length>%d</length></address>";
 
-        assertThat(new EditPlan(CODEC, change).filter()).isPresent();
+        assertThat(new EditPlan(CODEC, change).filter(STYLE)).isPresent();
         assertThat(edits(change, entry.formatted(64))).containsExactly(entry.formatted(48));
     }
 
