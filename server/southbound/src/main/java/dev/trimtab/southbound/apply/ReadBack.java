@@ -215,10 +215,8 @@ public final class ReadBack {
 
     private boolean isEarlierHash(Plan plan, Edit.Put edit) {
         String shown = edit.before();
-        boolean isNew = plan.from().stream()
-                .flatMap(one -> Nodes.at(one, edit.path()).stream())
-                .noneMatch(old ->
-                        JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
+        List<String> old = plan.from().stream().flatMap(one -> Nodes.json(one, edit.path()).stream()).toList();
+ boolean isNew = !old.isEmpty() && !old.contains(edit.json());
         return shown != null
                 && HashedLeaves.mayBeHash(shown)
                 && (isNew
@@ -322,7 +320,7 @@ public final class ReadBack {
 
     private Optional<PresentTree> read(Read<PresentTree> read) {
         return state.policy().readsBack()
-                ? reads.optional(read).filter(PresentTree::isUnderstood)
+                ? reads.optional(read).filter(reads::isUnderstood)
                 : Optional.empty();
     }
 }

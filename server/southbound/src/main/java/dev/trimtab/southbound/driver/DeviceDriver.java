@@ -35,6 +35,7 @@ import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -108,7 +109,13 @@ final class DeviceDriver implements Driver {
     @Override
     public List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
             throws BackendRefusedException, BackendUnavailableException {
-        return new DevicePreview(planner(context.state()), change, present).all(operations -> new Trial(context, backend).of(change, present, operations));
+        return new DevicePreview(planner(context.state()), change, present).all(operations -> {
+            List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, operations));
+            if (!operations.isEmpty()) {
+                StartupSaver.warning(context, backend).ifPresent(text -> all.add(new BackendPreview(context.id().name(), "", BackendPreview.Outcome.CHANGE, "! " + text + "\n")));
+            }
+            return all;
+        });
     }
 
     @Override

@@ -69,10 +69,11 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         }
         List<BackendPreview> all = new ArrayList<>(trial.apply(plan.change()));
         add(queued(waiting, logged), all);
-        plan.restoration().savings().stream().filter(saving -> saving.change().equals(logged)).forEach(saving -> overwritten(saving, plan, all));
-        add(Streams.concat(undoneImport(logged), unsaved(logged, plan), restored(plan), leftBehind(plan), attributed(plan)), all);
+        plan.restoration().savings().stream().filter(saving -> saving.change().transaction() == logged.transaction()).forEach(saving -> overwritten(saving, plan, all));
+        add(Streams.concat(undoneImport(logged), unsaved(logged, plan), restored(plan).filter(_ -> logged.lineage().isUndo()), leftBehind(plan), attributed(plan)), all);
         if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
+}
             add(
                     PriorState.returning(state().records().prior(), change, present).stream()
 .filter(saved -> !planner.lacksEntryAround(saved.instance().path(), present))
@@ -80,8 +81,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                     saved.instance().path(),
                                     JsonWriter.text(saved.instance().schema(), saved.node()))),
                     all);
-        }
-        return all;
+ return all;
     }
 
     private DeliveryState state() {
@@ -120,7 +120,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         Stream<String> others = saving.nodes().orElseThrow().stream().filter(node -> !conflicts.contains(node)).flatMap(node -> switch (node.kind()) {
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
             case ORDER -> Stream.of("! " + node.path() + " has another order on the device" + (plan.restoration().drifted().contains(node.path()) ? "" : "; it gets the configured one"))
-                    .filter(_ -> Stream.of(present, plan.to()).anyMatch(one -> UserOrder.isOther(Nodes.at(one, node.path()), node.text().lines().toList())));
+                    .filter(_ -> Stream.of(present, Nodes.edited(present, saving.change().edits())).anyMatch(one -> UserOrder.isOther(Nodes.at(one, node.path()), node.text().lines().toList())));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
         int count = all.size();

@@ -105,7 +105,7 @@ public final class DeviceComparison {
             }
         }
         PresentTree present = reads.decode(given.model(), answer, given.root());
-        if (!present.isUnderstood()) {
+        if (!reads.isUnderstood(present)) {
             return new Observed.Unknown(
                     Cause.NOT_UNDERSTOOD,
                     "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");

@@ -87,6 +87,11 @@ public final class DeviceReads {
         }
     }
 
+    /** As {@link PresentTree#isUnderstood}. An exact read that has only the top nodes of other modules says that ours are empty. */
+    public boolean isUnderstood(PresentTree present) {
+        return present.isUnderstood() || (areExact() && present.foreign().stream().allMatch(one -> one.path().elements().size() == 1));
+    }
+
     public Backend.Habits habits() {
         return backend.habits();
     }

@@ -17,7 +17,7 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns a route into the operations of one Set. */
@@ -30,21 +30,17 @@ public record ChangePlanner(DeliveryState state, long term) {
      * @param writesOldValues false if the backend has refused the saved values
      * @param unwanted further nodes to delete
      * @param changes those that the route consists of, as far as they are known
-     * @param gone the entries that the device lacks
+     * @param isInGoneEntry selects the nodes around which the device lacks an entry
      */
     public record Options(
-            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Set<Path> gone) {
+            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Predicate<Path> isInGoneEntry) {
         public Options(boolean isCorrection) {
-            this(isCorrection, Map.of(), true, List.of(), List.of(), Set.of());
+            this(isCorrection, Map.of(), true, List.of(), List.of(), _ -> false);
         }
 
         Options deleting(List<Path> more) {
-            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, gone);
-        }
-
-        Options without(Set<Path> entries) {
-            return new Options(isCorrection, orders, writesOldValues, unwanted, changes, entries);
-        }
+            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, isInGoneEntry);
+}
     }
 
     /** Touches only what the server has set. */

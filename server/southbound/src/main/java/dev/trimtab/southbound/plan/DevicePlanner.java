@@ -74,11 +74,12 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                         .map(Edit::path)
                         .filter(path -> policy.isExclusive() || requireNonNull(found).returned().contains(path))
                         .toList(),
-                changes, Set.of());
+                changes, node -> Route.allSent(state).stream().anyMatch(sent -> sent.model().equals(goal.to().model()) && lacksEntryAround(node, sent)));
         Plan plan = write(isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration, claims, options, mayReplace);
         Set<Path> gone = new GoneEntries(state, reads).in(plan, goal.to());
         if (!gone.isEmpty()) {
-            plan = write(restoration.lacking(gone, goal.to()), claims, options.without(gone), mayReplace);
+            Restoration whole = restoration.lacking(gone, goal.to());
+ plan = write(whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())), claims, options, mayReplace);
         }
         return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
     }
@@ -129,7 +130,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         TargetSnapshot to = plan.to();
         List<Path> places = plan.change().replacements().stream().map(BackendChange.Replacement::path).toList();
         return plan.restoration().drifted().isEmpty()
-                && plan.restoration().savings().stream().allMatch(saving -> saving.ofServices().isEmpty())
+                && plan.restoration().savings().stream().allMatch(saving -> saving.named().isEmpty())
                 && state.records().prior().read().isEmpty()
                 && reads.optional(() -> reads.beforeWriting(places, to)).stream().allMatch(present -> places.stream()
                         .map(place -> PathResolver.logged(to.model(), place))

@@ -62,9 +62,9 @@ record GoneEntries(DeliveryState state, DeviceReads reads) {
     }
 
     private static Stream<Path> written(Plan plan) {
-        Stream<Path> changed = plan.places().stream().filter(place -> Nodes.at(plan.to(), place).stream()
+        return plan.places().stream().filter(place -> Nodes.at(plan.to(), place).stream()
                 .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))));
-        return Stream.concat(changed, Stream.ofNullable(plan.services()).flatMap(prior -> prior.restored().stream()).map(saved -> saved.instance().path()));
+        
     }
 
     /** The entries and containers with presence above a node, the innermost first. */
@@ -89,7 +89,7 @@ record GoneEntries(DeliveryState state, DeviceReads reads) {
         List<Path> asked = places;
         boolean hasConfig = new PresentTree(configuration.intended(), List.of()).configures(entry, reads.areExact()) && !state.memory().hasDoubtsAbout(entry.path());
         return reads.optional(() -> reads.beforeWriting(asked, configuration))
-                .filter(PresentTree::isUnderstood)
+                .filter(reads::isUnderstood)
                 .map(present -> !present.isUnreadable(entry.path()) && !present.configures(entry, reads.areExact() || !hasConfig));
     }
 

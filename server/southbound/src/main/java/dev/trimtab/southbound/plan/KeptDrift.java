@@ -62,7 +62,7 @@ record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
         } catch (BackendRefusedException _) {
             return List.of();
         }
-        if (present == null || !present.isUnderstood()) {
+        if (present == null || !reads.isUnderstood(present)) {
             return List.of();
         }
         List<TargetSnapshot> earlier = route.from().stream()
@@ -90,7 +90,7 @@ record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
         }
         TargetSnapshot to = route.to();
         var all = new Overwrites(new ChangedNodes(to, Nodes.empty(to), lists, _ -> false), to, state, reads);
-        return reads.optional(() -> reads.beforeWriting(lists, to)).filter(PresentTree::isUnderstood).stream()
+        return reads.optional(() -> reads.beforeWriting(lists, to)).filter(reads::isUnderstood).stream()
                 .flatMap(present -> all.in(present, route.from(), true).values().stream())
                 .filter(this::isUnchangedDrift)
                 .toList();

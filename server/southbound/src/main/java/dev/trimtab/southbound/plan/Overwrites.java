@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what one change overwrites at a device, where that is not what the configuration had. */
@@ -35,8 +36,8 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         changed.walk(at -> {
             places.add(
                     UserOrder.isEntry(at) || hashed().contains(at) ? at.path().parent() : at.path());
+            Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
             if (changed.after().read(at.id()).isPresent()) {
-                Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
                 conditions.scope(at.path()).ifPresent(places::add);
                 Nodes.entityAround(intended.model(), at.path()).filter(entry -> GoneEntries.isSmall(intended, entry)).ifPresent(entry -> places.add(entry.path()));
             }
@@ -62,7 +63,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             boolean wasConfigured = changed.before().read(at.id()).isPresent();
             boolean isShown = present.configures(at, reads.areExact());
             boolean isUnknown = isUnknown(at, present, earlier);
-            if (earlier.stream().allMatch(one -> ChangedNodes.agree(one, changed.before(), at))) {
+            if (isFirstAt(at, earlier, shown)) {
                 if (isUnknown && !wasConfigured) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN, candidate(at, present), at.path()));
                 } else if (isUnknown && isEditedPassword(at, present)) {
@@ -105,6 +106,13 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                             return true;
                         }));
         return nodes;
+    }
+
+    /** Whether no earlier change has saved what the device has at a node. After a Set without an answer, that is what none of ours has. */
+    private boolean isFirstAt(Instance at, List<TargetSnapshot> earlier, TargetSnapshot shown) {
+        Predicate<TargetSnapshot> isAsBefore = one -> ChangedNodes.agree(one, changed.before(), at);
+        return earlier.stream().allMatch(isAsBefore)
+                || (earlier.stream().anyMatch(isAsBefore) && !hashed().isPassword(at) && earlier.stream().noneMatch(one -> ChangedNodes.agree(one, shown, at)));
     }
 
     /** Whether the device has an entry that is new to the configuration elsewhere than the configuration wants it. */

@@ -13,9 +13,11 @@ import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +74,9 @@ public record Plan(
 
     /** The same for one of its changes. */
     public Stream<Node> conflicts(Replay.Saving saving) {
-        return Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.ofServices().stream()).filter(node -> {
-            Optional<String> next = Nodes.json(to(), node.path());
+        Set<Path> seen = new HashSet<>();
+        return Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()).filter(node -> seen.add(node.path())).filter(node -> {
+ Optional<String> next = Nodes.json(to(), node.path());
             return switch (node.kind()) {
                 case VALUE -> !next.equals(Optional.of(node.text()));
                 case ABSENT -> !Nodes.at(to(), node.path()).isEmpty();

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -61,10 +62,10 @@ public final class Replay {
      * What a change overwrites.
      *
      * @param nodes empty if the device could not be read
-     * @param ofServices what the output of services overwrites. It is only named, since {@link PriorState} saves for them
+     * @param named what else it overwrites, and only names. {@link PriorState} saves for the output of services
      * @param isNew false if an earlier try has stored it
      */
-    public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> ofServices, boolean isNew) {}
+    public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {}
 
     /** Reads the device at most once. */
     public Replay(
@@ -89,10 +90,33 @@ public final class Replay {
         for (LoggedChange change : changes) {
             if (change.isImportAt(state.id())) {
                 skip(change);
-            } else {
-                write(change, unsaved.get(change.revision()), present);
             }
+            sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
+        present.ifPresent(shown -> restores.values().removeIf(node -> givesWay(node, Nodes.with(intended, shown.tree()))));
+    }
+
+    /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
+    private Optional<LoggedChange> sentPart(LoggedChange change) {
+        if (!change.isImportAt(state.id())) {
+            return Optional.of(change);
+        }
+        List<Edit> edits = change.edits().stream().filter(edit -> isSent(edit, change)).toList();
+        return Optional.of(new LoggedChange(change.transaction(), new TargetChange(change.change().model(), change.revision(), edits))).filter(_ -> !edits.isEmpty());
+    }
+
+    /** A list that is written as a whole would lose its imported entries. */
+    private boolean isSent(Edit edit, LoggedChange ofImport) {
+        return state.policy().adoptsDrift() && ofImport.lineage().isUndo() && edit instanceof Edit.Put
+                && !(ofImport.change().model().equals(intended.model().id()) && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
+    }
+
+    /** Whether a node does not return, since the configuration or somebody at the device has another case of its choice by now. */
+    private boolean givesWay(Node node, TargetSnapshot shown) {
+        return node.kind() != Kind.ABSENT && intended.read(PathResolver.logged(intended.model(), node.path()).id()).isEmpty()
+                && Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), node.path())).stream().anyMatch(other ->
+                        (intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
+                        || (shown.read(other.id()).filter(value -> !Nodes.isDefault(other.schema(), value)).isPresent() && from.stream().allMatch(one -> Nodes.at(one, other.path()).isEmpty())));
     }
 
     /** A change that is undone before it is sent overwrites nothing. One that may have arrived keeps what was saved before its first try. */
@@ -100,11 +124,9 @@ public final class Replay {
         Set<Revision> undone =
                 changes.stream().map(change -> change.lineage().undone()).collect(Collectors.toSet());
         Map<Revision, Overwrites> unsaved = new LinkedHashMap<>();
-        for (LoggedChange change : changes) {
-            Revision revision = change.revision();
-            if (!state.policy().writesUnread()
-                    && !change.isImportAt(state.id())
-                    && !change.change().isOnlyRendered()
+        for (LoggedChange change : changes.stream().flatMap(one -> sentPart(one).stream()).toList()) {
+ Revision revision = change.revision();
+            if (!state.policy().writesUnread() && !change.change().isOnlyRendered()
                     && (state.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {
                 unsaved.put(revision, new Overwrites(nodes(change), intended, state, reads));
             }
@@ -127,7 +149,7 @@ public final class Replay {
         List<Edit> settled = new ArrayList<>();
         List<Edit> overtaken = new ArrayList<>();
         for (Edit edit : change.edits()) {
-            if (!isUndo || edit instanceof Edit.Delete || !state.policy().adoptsDrift() || isWholeList(edit, change)) {
+            if (!isSent(edit, change)) {
                 (!isUndo || isAsBefore(edit, change) || !wasImported(edit, change) ? settled : overtaken).add(edit);
             }
         }
@@ -165,10 +187,7 @@ public final class Replay {
                                 UserOrder.isSame(before, one.read(at.id()).orElse(null)));
     }
 
-    /** Under the policy adopt, values that return with the undo of an import are written. A whole list would lose its imported entries. */
-    private boolean isWholeList(Edit edit, LoggedChange change) {
-        return change.change().model().equals(intended.model().id()) && UserOrder.isList(PathResolver.logged(intended.model(), edit.path()));
-    }
+    
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
         boolean isUndo = change.lineage().isUndo();
@@ -188,18 +207,20 @@ public final class Replay {
             boolean isUnread = present.isEmpty() && rendered.containsKey(change.revision()) && !change.edits().isEmpty();
             Optional<Map<Path, Node>> found = unsaved == null || unsaved.changed().places().isEmpty() ? Optional.<Map<Path, Node>>of(new LinkedHashMap<>()).filter(_ -> !isUnread)
                             : present.map(tree -> unsaved.in(tree, earlier.stream().map(one -> Nodes.written(one, ofServices)).toList(), !route.isWhole()));
-            found.ifPresent(nodes -> nodes.putAll(covered));
+            found.ifPresent(nodes -> {
+ nodes.replaceAll((_, node) -> overwrites.get().storable(node));
+ nodes.putAll(covered);
+});
             savings.put(
                     change.revision(),
                     new Saving(
                             change,
-                            found.map(nodes -> nodes.values().stream()
-                                    .map(node -> overwrites.get().storable(node)).toList()), ofServices(change, earlier, present), true));
+                            found.map(nodes -> List.copyOf(nodes.values())), ofServices(change, earlier, present), true));
         } else {
             savings.put(change.revision(), new Saving(change, saved(change.revision()), List.of(), false));
         }
-        if (change.change().isOnlyRendered() && rendered.containsKey(change.revision())) {
-            rendered.get(change.revision()).changed().values().stream()
+        if (change.change().isOnlyRendered() && change.revision().compareTo(intended.revision()) < 0) {
+ ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
                     .filter(node -> node.kind() == Kind.VALUE && isLeafList(node.path()))
                     .forEach(list -> ofServices.add(new Edit.Put(list.path(), list.text(), null)));
         }

@@ -106,7 +106,12 @@ public record Restoration(
                 Stream.concat(entries.stream(), route.touched().stream()).toList(),
                 false);
         List<Node> rest = restored.stream().filter(node -> node.kind() == Kind.ABSENT || !Nodes.at(whole.to(), node.path()).isEmpty()).toList();
-        return new Restoration(whole, rest, released, unrestored, drifted, savings, hasImport);
+        List<Replay.Saving> named = new ArrayList<>(savings);
+        if (!named.isEmpty()) {
+            Replay.Saving last = named.removeLast();
+            named.add(new Replay.Saving(last.change(), last.nodes(), Stream.concat(last.named().stream(), entries.stream().map(entry -> new Node(entry, Kind.ABSENT))).toList(), last.isNew()));
+        }
+        return new Restoration(whole, rest, released, unrestored, drifted, named, hasImport);
     }
 
     /** The same for a backend that counts as having the start of the route. */

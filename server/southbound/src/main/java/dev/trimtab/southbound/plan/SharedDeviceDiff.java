@@ -102,7 +102,7 @@ public final class SharedDeviceDiff {
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = prior.restored().stream()
-                .filter(saved -> writesOldValues && !isLeftOut(saved.instance().path(), basis.options().gone(), intended)).toList();
+                .filter(saved -> writesOldValues && !basis.options().isInGoneEntry().test(saved.instance().path())).toList();
         unwanted.addAll(basis.options().unwanted());
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
@@ -174,10 +174,7 @@ public final class SharedDeviceDiff {
         return new SharedDeviceDiff(device, from, converted, intended, basis, ChangedPaths.outermost(places), true);
     }
 
-    /** Whether a node is in an entry that the device lacks, and that it does not get again. */
-    private static boolean isLeftOut(Path node, Set<Path> gone, TargetSnapshot intended) {
-        return gone.stream().anyMatch(entry -> Nodes.isWithin(node, entry) && Nodes.at(intended, entry).isEmpty());
-    }
+    
 
     /** The leaf-lists of people that it writes with their drift. */
     List<Node> keptDrift() {

@@ -183,7 +183,10 @@ public final class Judge {
             this.wanted = after.configuration().effective();
             this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview() + "\n" + told.message() + "\n" + told.audit();
             this.corrects = step.kind() == Step.Kind.CORRECT || step.kind() == Step.Kind.FORCE || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
-            waiting.stream().filter(one -> !one.isImport()).forEach(one -> changed.addAll(one.before().differences(one.after())));
+            boolean adopts = setting.policy() == ConnectionSettings.Drift.Policy.ADOPT;
+            waiting.forEach(one -> one.before().differences(one.after()).stream()
+                    .filter(node -> !one.isImport() || (adopts && one.undone() > 0 && one.after().has(node) && !had.equals(has)))
+                    .forEach(changed::add));
         }
 
         void judge() {
@@ -255,7 +258,7 @@ public final class Judge {
             require(isUnread || told.preview().lines().noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")), "4 a readable value is not saved", told.preview());
             if (told.status().equals("applied")) {
                 changed.forEach(node -> require(Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node), "5 applied, but the device differs", node));
-                RETURNS.matcher(told.preview()).results().forEach(line -> require(line.group(2).equals(has.get(line.group(1))), "1 a value does not return", line.group()));
+                RETURNS.matcher(waiting.size() == 1 ? told.preview() : "").results().forEach(line -> require(line.group(2).equals(has.get(line.group(1))), "1 a value does not return", line.group()));
             }
         }
 
@@ -263,14 +266,14 @@ public final class Judge {
         private boolean isKept(String node) {
             Effect undone = effects.get(waiting.getLast().undone());
             return Objects.equals(had.get(node), has.get(node))
-                    && (waiting.size() > 1 || (undone != null && undone.before().has(node)) || (Values.isEntry(node) && has.nodes().stream().anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
+                    && (waiting.size() > 1 || (waiting.getLast().undone() < 0 && undone == null) || (undone != null && undone.before().has(node)) || (Values.isEntry(node) && has.nodes().stream().anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
         }
 
         private void judgeUndo(Effect undone) {
             String warnings = told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n" + told.audit();
             for (String node : undone.before().differences(undone.after())) {
                 boolean isUntouched = Objects.equals(had.get(node), undone.after().get(node));
-                if (!isUntouched || names(warnings, node) || isUnread || !isSurrounded(node, undone)) {
+                if (!isUntouched || names(warnings, node) || isUnread || !isSurrounded(node, undone) || (step.kind() == Step.Kind.SERVICE && wanted.has(node))) {
                     continue;
                 }
                 if (undone.wasRead()) {

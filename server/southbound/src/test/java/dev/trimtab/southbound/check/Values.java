@@ -45,7 +45,7 @@ public final class Values {
     }
 
     /** Parses nodes such as {@code port[a]/text=x search[.=b]}, below {@code /box}. */
-    static Values of(String nodes) {
+    public static Values of(String nodes) {
         return NONE.edited(nodes);
     }
 
