@@ -451,7 +451,7 @@ class ReadBackTest {
 
         device().readsTimeOut = false;
 
-        assertThat(outcome(user("bob")).message()).as("it is not read").contains("could not be read back");
+        assertThat(outcome(user("bob")).status()).isEqualTo(Status.APPLIED);
     }
 
     @Test
@@ -660,11 +660,11 @@ class ReadBackTest {
         add("'drift':'report'");
         givesUid();
         outcome(user("ann"));
-        assertThat(server.store().records("devices/")).hasSize(1);
+        assertThat(server.store().records("devices/router")).hasSize(1);
 
         server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse(ENTRY)));
 
-        await().atMost(LONG).until(() -> server.store().records("devices/").isEmpty());
+        await().atMost(LONG).until(() -> server.store().records("devices/router").isEmpty());
     }
 
     private void intrude() {

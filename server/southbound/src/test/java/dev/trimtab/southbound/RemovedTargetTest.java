@@ -69,10 +69,13 @@ class RemovedTargetTest {
                             case "features" -> {
                                 return Backend.Features.NONE;
                             }
-                            case "hasSessionRollback" -> {
+                            case "hasSessionRollback", "readsExactly" -> {
                                 return false;
                             }
-                            case "modules" -> {
+                            case "habits" -> {
+ return Backend.Habits.STANDARD;
+}
+ case "modules", "read" -> {
                                 return List.of();
                             }
                             case "inspection", "rollbackTimer", "whyNoRollbackTimer" -> {

@@ -107,7 +107,7 @@ class CheckSampleTest {
                 assertThat(send("GET", TARGET, "").at("/state/sync").asText()).isEqualTo(sync);
                 assertThat(device()).isEqualTo(expected.scene().device());
             });
-            assertThat(Values.NONE.merged("/", send("GET", TARGET + "/data?path=/&content=config", "").toString())).as(description).isEqualTo(expected.scene().configuration());
+            assertThat(Values.NONE.merged("/", send("GET", TARGET + "/data?path=/&content=config", "").toString()).effective()).as(description).isEqualTo(expected.scene().configuration().effective());
         }
         send("DELETE", TARGET + "?force=true", "");
     }
@@ -137,8 +137,9 @@ class CheckSampleTest {
         return answer;
     }
 
+    /** Leaves out what only a real device has to say: its validation, and its save. */
     private static List<String> lines(String preview) {
-        return preview.replaceAll("transaction \\d+", "").lines().filter(line -> !line.isEmpty()).sorted().toList();
+        return preview.lines().filter(line -> line.contains("/box")).sorted().toList();
     }
 
     private static void eventually(Object description, ThrowingRunnable assertion) {

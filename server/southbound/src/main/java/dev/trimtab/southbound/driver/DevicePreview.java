@@ -117,8 +117,8 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
             return;
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
-        Stream<String> others = saving.nodes().orElseThrow().stream().filter(node -> !conflicts.contains(node)).flatMap(node -> switch (node.kind()) {
-            case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
+        Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
+            case ABSENT -> Stream.of("! " + node.path() + " is missing on the device").filter(_ -> Nodes.at(plan.to(), node.path()).isEmpty());
             case ORDER -> Stream.of("! " + node.path() + " has another order on the device" + (plan.restoration().drifted().contains(node.path()) ? "" : "; it gets the configured one"))
                     .filter(_ -> Stream.of(present, Nodes.edited(present, saving.change().edits())).anyMatch(one -> UserOrder.isOther(Nodes.at(one, node.path()), node.text().lines().toList())));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();

@@ -51,9 +51,9 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
      * Compares what the device shows with the configuration before the change.
      *
      * @param earlier the configurations that the device may have. A node in which one of them differs was written by an earlier change
-     * @param keepsDrift whether another value at a configured node is saved too
+     * @param keepsGaps whether the lack of a configured node is saved too. After a reset it is nothing to give back
      */
-    Map<Path, Node> in(PresentTree present, List<TargetSnapshot> earlier, boolean keepsDrift) {
+    Map<Path, Node> in(PresentTree present, List<TargetSnapshot> earlier, boolean keepsGaps) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Path> lists = new HashMap<>();
@@ -68,13 +68,13 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN, candidate(at, present), at.path()));
                 } else if (isUnknown && isEditedPassword(at, present)) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
-                } else if (wasConfigured ? keepsDrift && !isUnknown && isDrift(at, shown) : isShown) {
+                } else if (wasConfigured ? (keepsGaps || isShown) && !isUnknown && isDrift(at, shown) : isShown) {
                     ChangedNodes.describe(shown, at, at.path(), nodes);
                 }
             }
             if (changed.after().read(at.id()).isPresent()) {
                 written.add(at);
-                new GoneEntries(state, reads).around(at.path(), keepsDrift && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+                new GoneEntries(state, reads).around(at.path(), keepsGaps && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             } else if (state.policy().isExclusive() && Nodes.isEntity(at)) {
                 displaced.put(at.path(), at.path());
             }

@@ -1,11 +1,13 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.DeliveryState;
@@ -13,7 +15,7 @@ import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +76,10 @@ public record Plan(
 
     /** The same for one of its changes. */
     public Stream<Node> conflicts(Replay.Saving saving) {
-        Set<Path> seen = new HashSet<>();
-        return Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()).filter(node -> seen.add(node.path())).filter(node -> {
+        Map<Path, Node> nodes = new LinkedHashMap<>();
+        Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()).forEach(node -> nodes.putIfAbsent(node.path(), node));
+        Set<Path> missing = Set.copyOf(Maps.filterValues(nodes, node -> node.kind() == Kind.ABSENT).keySet());
+        return nodes.values().stream().filter(node -> !ChangedPaths.isWithin(node.path().parent(), missing)).filter(node -> {
  Optional<String> next = Nodes.json(to(), node.path());
             return switch (node.kind()) {
                 case VALUE -> !next.equals(Optional.of(node.text()));

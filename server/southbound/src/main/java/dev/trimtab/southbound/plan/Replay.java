@@ -45,6 +45,7 @@ public final class Replay {
     private final DeliveryState state;
     private final DeviceReads reads;
     private final Route route;
+    private final boolean isBatch;
     private final TargetSnapshot intended;
     private final List<TargetSnapshot> from;
 
@@ -76,6 +77,7 @@ public final class Replay {
         this.state = state;
         this.reads = reads;
         this.route = route;
+ this.isBatch = changes.size() > 1;
         this.intended = route.to();
         this.from = new ArrayList<>(route.from());
         if (state.sent().confirmed().isEmpty() && route.isWhole()) {
@@ -219,7 +221,7 @@ public final class Replay {
         } else {
             savings.put(change.revision(), new Saving(change, saved(change.revision()), List.of(), false));
         }
-        if (change.change().isOnlyRendered() && change.revision().compareTo(intended.revision()) < 0) {
+        if (change.change().isOnlyRendered() && isBatch) {
  ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
                     .filter(node -> node.kind() == Kind.VALUE && isLeafList(node.path()))
                     .forEach(list -> ofServices.add(new Edit.Put(list.path(), list.text(), null)));

@@ -111,7 +111,7 @@ public final class Values {
     }
 
     /** The same, where a default is as good as no value. */
-    Values effective() {
+    public Values effective() {
         return hashed().without(node -> Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1))));
     }
 

@@ -1,0 +1,130 @@
+package dev.trimtab.southbound;
+
+import static dev.trimtab.southbound.ConfiguredRouter.PORT;
+import static dev.trimtab.southbound.ConfiguredRouter.update;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.TargetResult.Status;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.driver.BackendPreview;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Changes that meet the edits of a colleague, with a whole server. {@code DeliveryCheckTest} tries all orders of them. */
+class ColleagueEditsTest {
+    private ConfiguredRouter router = new ConfiguredRouter("report");
+
+    @AfterEach
+    void close() {
+        router.close();
+    }
+
+    @Test
+    void changeInAnEntryThatIsGoneIsNotSentUntilItIsCorrected() {
+        router.importAll();
+        router.device().remove(PORT);
+
+        assertThat(router.preview(update(PORT + "/text", "'uplink'"))).contains("nothing is sent", PORT, "NACM", "--correct");
+        assertThat(router.result(router.set(PORT + "/text", "'uplink'")).status()).isEqualTo(Status.REFUSED);
+        assertThat(router.device().at(PORT)).isEmpty();
+
+        router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
+
+        router.awaitState("in-sync");
+        assertThat(router.device().at(PORT)).contains("uplink", "1500", "client");
+    }
+
+    @Test
+    void deleteInAnEntryThatIsGoneIsNotStopped() {
+        router.importAll();
+        router.device().remove(PORT);
+
+        CommitResult delete = router.server.commit(ConfiguredRouter.delete(PORT + "/mtu"));
+
+        assertThat(router.result(delete).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.device().at(PORT)).isEmpty();
+    }
+
+    @Test
+    void policyCorrectWritesAnEntryThatIsGoneWholeAndInItsPlace() {
+        router.close();
+        router = new ConfiguredRouter("correct");
+        router.importAll();
+        router.device().remove("/net/rule[id=1]");
+
+        CommitResult change = router.set("/net/rule[id=1]/action", "'deny'");
+
+        assertThat(router.device().at("/net/rule")).containsSubsequence("deny", "log", "drop");
+        assertThat(router.result(change).message()).isEqualTo("it has overwritten what the device had at /net/rule[id=1]");
+    }
+
+    @Test
+    void previewGivesBothValuesOfAConflict() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+
+        CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(update(PORT + "/mtu", "9000"))));
+
+        assertThat(router.southbound.previews(ConfiguredRouter.ROUTER, dryRun.targets().get(ConfiguredRouter.ROUTER)))
+                .flatExtracting(BackendPreview::conflicts)
+                .containsExactly(new BackendPreview.Conflict(Path.parse(PORT + "/mtu"), "1400", "1500", "9000"));
+    }
+
+    @Test
+    void valueIsSavedAlthoughAnEarlierReadHasTimedOut() {
+        router.device().readsTimeOut = true;
+        router.set("/net/port[name=bare]/text", "'x'");
+        router.device().readsTimeOut = false;
+
+        router.undo(router.set(PORT + "/mtu", "9000"));
+
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1500");
+    }
+
+    @Test
+    void dryRunNamesTheTransactionThatItWaitsBehind() {
+        router.device().refuseWhatHas("bad");
+        CommitResult refused = router.set("/net/host", "'bad'");
+
+        assertThat(router.preview(update(PORT + "/text", "'x'"))).contains("waits behind transaction " + refused.index());
+        assertThat(previewOfUndo(refused)).doesNotContain("waits behind");
+    }
+
+    @Test
+    void undoLeavesWhatAReleaseWithoutSavedValuesHasWritten() {
+        CommitResult change = router.set(PORT + "/mtu", "9000");
+        restartWithout("overwritten/", "devices/#since", "locations/");
+
+        assertThat(previewOfUndo(change)).contains(PORT + " afterwards: left as it is");
+        assertThat(router.result(router.undo(change)).status()).isEqualTo(Status.NOT_VERIFIED);
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("9000");
+    }
+
+    @Test
+    void undoWarnsIfTheReleaseOfItsChangeIsUnknown() {
+        CommitResult earlier = router.set(PORT + "/mtu", "9000");
+        restartWithout("overwritten/", "devices/#since");
+        CommitResult later = router.set("/net/port[name=new]/mtu", "9000");
+
+        assertThat(previewOfUndo(earlier)).contains("from before the upgrade", PORT);
+        assertThat(previewOfUndo(later)).isEmpty();
+    }
+
+    private void restartWithout(String... records) {
+        for (String prefix : records) {
+            new Table<>(router.server.store(), prefix, Codec.BYTES).removeIf(_ -> true);
+        }
+        router.restart();
+        router.awaitState("in-sync");
+    }
+
+    private String previewOfUndo(CommitResult change) {
+        return router.preview(router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", true));
+    }
+}
