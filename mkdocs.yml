@@ -100,6 +100,8 @@ nav:
       - concepts/adapters.md
       - concepts/credentials.md
       - concepts/drift.md
+      - concepts/import.md
+      - concepts/delivery-check.md
       - concepts/alarms.md
       - concepts/dials.md
       - concepts/ownership.md

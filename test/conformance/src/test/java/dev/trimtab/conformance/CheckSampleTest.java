@@ -109,7 +109,7 @@ class CheckSampleTest {
             });
             assertThat(Values.NONE.merged("/", send("GET", TARGET + "/data?path=/&content=config", "").toString()).effective()).as(description).isEqualTo(expected.scene().configuration().effective());
         }
-        send("DELETE", TARGET + "?force=true", "");
+        send("DELETE", TARGET, "");
     }
 
     private JsonNode take(Sample.Outcome expected, List<Long> transactions, String description) throws IOException {

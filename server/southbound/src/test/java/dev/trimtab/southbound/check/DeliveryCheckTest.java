@@ -52,7 +52,7 @@ class DeliveryCheckTest {
                     var explorer = new Explorer(shape, setting);
                     explorer.explore(length);
                     explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
-                    System.err.println("#" + shape + " " + setting + " " + explorer.executed + " " + System.nanoTime() / 1000000);
+                    
  sequences += explorer.sequences;
                     executed += explorer.executed;
                 }

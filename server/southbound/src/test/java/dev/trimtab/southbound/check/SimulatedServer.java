@@ -230,6 +230,9 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private Optional<Told> correct(Step.Kind kind) {
+        if (kind == Step.Kind.FORCE && !policy.isExclusive()) {
+            return Optional.empty();
+        }
         CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld, null), Instant.EPOCH, null);
         if (plan.deletesMost() != (kind == Step.Kind.FORCE)) {
             return Optional.of(new Told("", false, Told.DENIED, plan.checked().reason(), "")).filter(_ -> plan.deletesMost());
