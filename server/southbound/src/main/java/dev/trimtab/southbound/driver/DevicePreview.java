@@ -76,7 +76,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
 }
             add(
                     PriorState.returning(state().records().prior(), change, present).stream()
-.filter(saved -> !planner.lacksEntryAround(saved.instance().path(), present))
+.filter(saved -> !planner.cannotReturn(saved.instance().path(), present))
 .map(saved -> returns(
                                     saved.instance().path(),
                                     JsonWriter.text(saved.instance().schema(), saved.node()))),

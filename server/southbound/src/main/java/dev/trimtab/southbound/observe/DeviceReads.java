@@ -188,6 +188,14 @@ public final class DeviceReads {
         return paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered));
     }
 
+    /** Whether the device has another case of a choice around a node, and none of some configurations has that. */
+    public boolean showsOtherCase(Instance node, TargetSnapshot intended, List<TargetSnapshot> ours) {
+        List<Instance> others = Nodes.otherCases(intended.model(), node).stream()
+                .filter(other -> ours.stream().allMatch(one -> Nodes.at(one, other.path()).isEmpty())).toList();
+        return !others.isEmpty() && optional(() -> beforeWriting(others.stream().map(Instance::path).toList(), intended)).stream()
+                .anyMatch(present -> others.stream().anyMatch(other -> present.tree().readNode(other.id()).filter(value -> !Nodes.isDefault(other.schema(), value)).isPresent()));
+    }
+
     /** Whether the last read before writing has shown a node as configuration. */
     public boolean hasShown(Instance node) {
         return touched != null && touched.configures(node, areExact());

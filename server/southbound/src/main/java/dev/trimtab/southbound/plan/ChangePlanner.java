@@ -30,16 +30,16 @@ public record ChangePlanner(DeliveryState state, long term) {
      * @param writesOldValues false if the backend has refused the saved values
      * @param unwanted further nodes to delete
      * @param changes those that the route consists of, as far as they are known
-     * @param isInGoneEntry selects the nodes around which the device lacks an entry
+     * @param cannotReturn selects the saved values of services that stay away
      */
     public record Options(
-            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Predicate<Path> isInGoneEntry) {
+            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Predicate<Path> cannotReturn) {
         public Options(boolean isCorrection) {
             this(isCorrection, Map.of(), true, List.of(), List.of(), _ -> false);
         }
 
         Options deleting(List<Path> more) {
-            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, isInGoneEntry);
+            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, cannotReturn);
 }
     }
 

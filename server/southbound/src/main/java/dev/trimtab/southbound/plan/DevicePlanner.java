@@ -74,7 +74,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                         .map(Edit::path)
                         .filter(path -> policy.isExclusive() || requireNonNull(found).returned().contains(path))
                         .toList(),
-                changes, node -> Route.allSent(state).stream().anyMatch(sent -> sent.model().equals(goal.to().model()) && lacksEntryAround(node, sent)));
+                changes, node -> cannotReturn(node, goal.to()));
         Plan plan = write(isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration, claims, options, mayReplace);
         Set<Path> gone = new GoneEntries(state, reads).in(plan, goal.to());
         if (!gone.isEmpty()) {
@@ -138,9 +138,11 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                         .allMatch(at -> plan.from().stream().anyMatch(one -> UserOrder.isSame(one.read(at.id()).orElse(null), present.tree().readNode(at.id()).orElse(null)))));
     }
 
-    /** Whether the device is known to lack a configured entry around a node. */
-    public boolean lacksEntryAround(Path node, TargetSnapshot configuration) {
-        return new GoneEntries(state, reads).around(node, List.of(configuration)).isPresent();
+    /** Whether a value that a service has overwritten stays away, since somebody has deleted its entry or chosen another case. */
+    public boolean cannotReturn(Path node, TargetSnapshot intended) {
+        List<TargetSnapshot> sent = Route.allSent(state).stream().filter(one -> one.model().equals(intended.model())).toList();
+        return sent.stream().anyMatch(one -> new GoneEntries(state, reads).around(node, List.of(one)).isPresent())
+                || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
     }
 
     /** The Sets that a plan is sent as. */
@@ -150,18 +152,22 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 : ChangeParts.of(plan.change(), plan.to().model(), state.policy().messages().bytesMax(), reads.encoding());
     }
 
-    /** Null if that is unknown, or makes no difference to the plan. */
+    /** Compares the device with the last configuration that it was sent. Null if that fails, or makes no difference to the plan. */
     private Observed.@Nullable Compared compare(Goal goal) {
         Optional<TargetSnapshot> confirmed = state.sent().confirmed().filter(one -> one.model().equals(goal.to().model()));
         boolean isNeeded = confirmed.isPresent() || !state.policy().isAtomic() || (state.policy().isExclusive() && state.policy().readsBack());
-        return isNeeded && observe(confirmed.orElse(goal.to()), false, null) instanceof Observed.Compared found ? found : null;
+        return isNeeded && observe(lastSent(goal), false, null) instanceof Observed.Compared found ? found : null;
     }
 
-    /** Whether a difference is no drift, since a later configuration of ours has just what the device has. */
+    private TargetSnapshot lastSent(Goal goal) {
+        return state.sent().confirmed().map(_ -> state.sent().snapshots().getLast()).filter(one -> one.model().equals(goal.to().model())).orElse(goal.to());
+    }
+
+    /** Whether a difference is no drift, since another configuration of ours has just what the device has. */
     private boolean isOwnValue(Edit difference, Goal goal) {
         Instance at = PathResolver.logged(goal.to().model(), difference.path());
         return Stream.concat(Route.allSent(state).stream(), Stream.of(goal.to()))
-                .filter(one -> one.model().equals(goal.to().model()) && !state.sent().confirmed().map(TargetSnapshot::revision).equals(Optional.of(one.revision())))
+                .filter(one -> one.model().equals(goal.to().model()) && !one.revision().equals(lastSent(goal).revision()))
                 .anyMatch(one -> one.read(at.id()).map(node -> JsonWriter.text(at.schema(), node)).equals(Optional.ofNullable(difference.before())));
     }
 }

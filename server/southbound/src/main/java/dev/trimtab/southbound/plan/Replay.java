@@ -95,7 +95,7 @@ public final class Replay {
             }
             sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
-        present.ifPresent(shown -> restores.values().removeIf(node -> givesWay(node, Nodes.with(intended, shown.tree()))));
+        restores.values().removeIf(this::givesWay);
     }
 
     /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
@@ -114,11 +114,11 @@ public final class Replay {
     }
 
     /** Whether a node does not return, since the configuration or somebody at the device has another case of its choice by now. */
-    private boolean givesWay(Node node, TargetSnapshot shown) {
-        return node.kind() != Kind.ABSENT && intended.read(PathResolver.logged(intended.model(), node.path()).id()).isEmpty()
-                && Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), node.path())).stream().anyMatch(other ->
-                        (intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
-                        || (shown.read(other.id()).filter(value -> !Nodes.isDefault(other.schema(), value)).isPresent() && from.stream().allMatch(one -> Nodes.at(one, other.path()).isEmpty())));
+    private boolean givesWay(Node node) {
+        Instance at = PathResolver.logged(intended.model(), node.path());
+        return node.kind() != Kind.ABSENT && intended.read(at.id()).isEmpty()
+                && (Nodes.otherCases(intended.model(), at).stream().anyMatch(other -> intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
+                        || reads.showsOtherCase(at, intended, from));
     }
 
     /** A change that is undone before it is sent overwrites nothing. One that may have arrived keeps what was saved before its first try. */
@@ -223,8 +223,8 @@ public final class Replay {
         }
         if (change.change().isOnlyRendered() && isBatch) {
  ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
-                    .filter(node -> node.kind() == Kind.VALUE && isLeafList(node.path()))
-                    .forEach(list -> ofServices.add(new Edit.Put(list.path(), list.text(), null)));
+                    .filter(node -> isLeafList(node.path()))
+                    .forEach(list -> ofServices.add(list.kind() == Kind.VALUE ? new Edit.Put(list.path(), list.text(), null) : new Edit.Delete(list.path(), "")));
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());

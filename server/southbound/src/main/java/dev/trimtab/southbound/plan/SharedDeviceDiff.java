@@ -102,7 +102,7 @@ public final class SharedDeviceDiff {
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = prior.restored().stream()
-                .filter(saved -> writesOldValues && !basis.options().isInGoneEntry().test(saved.instance().path())).toList();
+                .filter(saved -> writesOldValues && !basis.options().cannotReturn().test(saved.instance().path())).toList();
         unwanted.addAll(basis.options().unwanted());
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
