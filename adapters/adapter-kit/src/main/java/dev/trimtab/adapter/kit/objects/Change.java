@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +56,7 @@ final class Change {
      * @param recoveries what has to be looked for first at each system; those that are done are removed
      * @throws BackendException with what each system said that did not accept its part; the others keep theirs
      */
-    void apply(Map<URI, Recovery> recoveries, SharedClient client) throws BackendException {
+    void apply(Map<URI, Recovery> recoveries, SharedClient client, Executor executor) throws BackendException {
         recoveries.entrySet().removeIf(at -> isRecovered(at.getKey(), at.getValue()));
         if (info.isUndo()) {
             recoveries.values().forEach(Recovery::noteUndo);
@@ -65,12 +65,12 @@ final class Change {
         Reroute.find(wanted, ledger, client).forEach(this::reroute);
         noteWanted(info);
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
-        tell(first);
+        tell(first, executor);
         Set<URI> concerned = new HashSet<>(wanted.keySet());
         concerned.addAll(ledger.presentSystems());
         Map<URI, List<WantedObject>> then = parts(concerned, failures.keySet());
         then.entrySet().removeIf(part -> part.getValue().equals(first.get(part.getKey())));
-        tell(then);
+        tell(then, executor);
         noteWanted(ChangeInfo.NONE); // an object that has moved is wanted under its new key
         Set<URI> present = new HashSet<>(wanted.keySet());
         present.addAll(ledger.presentSystems());
@@ -210,18 +210,16 @@ final class Change {
         return to != null && to.serves(object.origin()) && !to.has(object.key());
     }
 
-    private void tell(Map<URI, List<WantedObject>> parts) {
+    private void tell(Map<URI, List<WantedObject>> parts, Executor executor) {
         List<CompletableFuture<?>> calls = new ArrayList<>();
-        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            parts.forEach((system, part) -> {
-                if (systems.apply(system).system().holds(target, part)) {
-                    health.spared(target, system);
-                } else {
-                    calls.add(CompletableFuture.runAsync(SetTrace.carried(() -> tell(system, part)), executor));
-                }
-            });
-        }
-        calls.forEach(CompletableFuture::join);
+        parts.forEach((system, part) -> {
+            if (systems.apply(system).system().holds(target, part)) {
+                health.spared(target, system);
+            } else {
+                calls.add(CompletableFuture.runAsync(SetTrace.carried(() -> tell(system, part)), executor));
+            }
+        });
+        CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)).join();
     }
 
     private void tell(URI system, List<WantedObject> part) {

@@ -42,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,7 @@ public final class ObjectsBackend implements Backend {
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health;
+    private Executor executor = Thread::startVirtualThread;
     private boolean isResumed;
 
     /** @param adapters those that the target had when the translator was made */
@@ -229,7 +231,7 @@ public final class ObjectsBackend implements Backend {
         refused.remove(target);
         var change = new Change(target, wanted, ledgers.of(target), health, this::watched, info);
         try {
-            change.apply(recoveries.getOrDefault(target, new TreeMap<>()), client);
+            change.apply(recoveries.getOrDefault(target, new TreeMap<>()), client, executor);
         } catch (BackendRefusedException e) {
             boolean hasSuspended = change.suspend(ConfigNode.root(configuration.json()));
             Map<URI, Attempt> now = new HashMap<>();
@@ -503,6 +505,19 @@ public final class ObjectsBackend implements Backend {
     /** Starts the checks in the background. What each system accepted is in the ledgers. */
     @Override
     public synchronized void resume(Map<TargetId, Configuration> accepted) {
+        load(accepted);
+        systems.values().forEach(system -> system.watch().wake());
+        isResumed = true;
+    }
+
+    /** As {@link #resume}, but starts no thread. The result runs one round of the background checks. */
+    synchronized Runnable resumeWithoutThreads(Map<TargetId, Configuration> accepted) {
+        executor = Runnable::run;
+        load(accepted);
+        return () -> systems.values().forEach(watched -> watched.system().check());
+    }
+
+    private void load(Map<TargetId, Configuration> accepted) {
         accepted.forEach((target, configuration) -> configurations.put(target, configuration.json()));
         adopted.forEach((target, objects) -> {
             JsonNode configuration = configurations.getOrDefault(target, MissingNode.getInstance());
@@ -523,8 +538,6 @@ public final class ObjectsBackend implements Backend {
         if (client.convergesInBackground()) {
             accepted.forEach(this::reassign);
         }
-        systems.values().forEach(system -> system.watch().wake());
-        isResumed = true;
     }
 
     private void reassign(TargetId target, Configuration configuration) {
