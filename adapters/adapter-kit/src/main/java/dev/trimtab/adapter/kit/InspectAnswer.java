@@ -19,10 +19,26 @@ final class InspectAnswer {
 
     private InspectAnswer() {}
 
+    /** A comparison in part is an answer only if it has found drift: an older server does not know that a system is left out. */
     static GetResponse of(AdapterTarget target, InspectRequest request) throws BackendException {
-        Backend backend = target.backend();
-
         var answer = InspectResponse.newBuilder();
+        try {
+            inspect(target, request, answer);
+        } catch (BackendException e) {
+            if (e.foundElsewhere().isEmpty()) {
+                throw e;
+            }
+            add(e.foundElsewhere(), answer);
+            answer.addLeftOutBuilder().setPath("/").setRule("not-compared").setMessage(e.reason());
+        }
+        return GetResponse.newBuilder()
+                .addExtension(SetExtension.of(answer.build()))
+                .build();
+    }
+
+    private static void inspect(AdapterTarget target, InspectRequest request, InspectResponse.Builder answer)
+            throws BackendException {
+        Backend backend = target.backend();
         switch (request.getPurpose()) {
             case PURPOSE_DRIFT -> add(offered(backend.inspector()).drift(target.id(), target.accepted()), answer);
             case PURPOSE_OBSERVE -> {
@@ -58,9 +74,6 @@ final class InspectAnswer {
             case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new Failure.Unsupported("the purpose of the inspection is not known").asException();
         }
-        return GetResponse.newBuilder()
-                .addExtension(SetExtension.of(answer.build()))
-                .build();
     }
 
     private static <T> T offered(Optional<T> ability) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +37,34 @@ public interface Inspector {
     /** How far the import is that is under way, as a line for people; empty if there is nothing to tell. Does not wait. */
     default String progress(TargetId target) {
         return "";
+    }
+
+    /** Compares one system. */
+    @FunctionalInterface
+    interface SystemComparison<S> {
+        List<Difference> of(S system) throws BackendException;
+    }
+
+    /**
+     * Compares several systems, so that one that cannot be read hides no drift at the others.
+     *
+     * @throws BackendException of the first such system, with what was {@linkplain BackendException#foundElsewhere found elsewhere}
+     */
+    static <S> List<Difference> compareEach(Collection<S> systems, SystemComparison<S> comparison)
+            throws BackendException {
+        List<Difference> differences = new ArrayList<>();
+        BackendException failure = null;
+        for (S system : systems) {
+            try {
+                differences.addAll(comparison.of(system));
+            } catch (BackendException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure != null) {
+            throw failure.with(differences);
+        }
+        return differences;
     }
 
     /**

@@ -152,12 +152,9 @@ final class ManagedTarget implements ClusterWorker.Host {
 
     List<Inspector.Difference> observe(JsonNode configuration) throws BackendException {
         var catalog = new Planner(configuration);
-        List<Inspector.Difference> differences = new ArrayList<>();
-        for (var cluster : catalog.entries("cluster").entrySet()) {
-            differences.addAll(
-                    new RunningReleases(shared).differences(cluster.getKey(), catalog.plan(cluster.getValue())));
-        }
-        return differences;
+        return Inspector.compareEach(
+                catalog.entries("cluster").entrySet(),
+                cluster -> new RunningReleases(shared).differences(cluster.getKey(), catalog.plan(cluster.getValue())));
     }
 
     Inspector.Discovery discover(JsonNode present) throws BackendUnavailableException {

@@ -14,7 +14,6 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,42 +53,57 @@ final class DatabaseInspector implements Inspector {
     @Override
     public List<Difference> drift(TargetId target, Configuration accepted) throws BackendException {
         TargetClient client = clients.apply(target);
-        List<Difference> differences = new ArrayList<>();
-        Map<URI, Set<SystemAlarm>> problems = new HashMap<>();
-        for (var wanted : subscribers(accepted.json()).entrySet()) {
-            Database database = client.connect(wanted.getKey());
-            for (List<String> imsis :
-                    Database.portions(List.copyOf(wanted.getValue().keySet()))) {
-                for (SubscriberDocument found :
-                        client.documents(database, imsis).values()) {
-                    WantedObject object =
-                            Objects.requireNonNull(wanted.getValue().get(found.imsi()));
-                    try {
-                        compare(object, found).ifPresent(differences::add);
-                    } catch (SubscriberDocument.UnreadableException e) {
-                        boolean evades = Subscriber.of(object.body()).isSuspended() && found.isActive();
-                        differences.add(difference(
-                                object,
-                                (evades ? "it can attach: " : "") + found.describe(e),
-                                evades ? "suspended" : "a subscriber"));
-                        problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>())
-                                .add(evades ? CAN_ATTACH : UNREADABLE);
-                    }
-                }
-            }
-        }
+        Map<URI, Map<String, WantedObject>> subscribers = subscribers(accepted.json());
+        Map<URI, List<ConfigNode>> sites = new TreeMap<>();
+        subscribers.keySet().forEach(address -> sites.put(address, new ArrayList<>()));
         for (ConfigNode site : ConfigNode.root(accepted.json()).entries(Core.SITES, "site-id")) {
             for (URI address : Core.find(site).map(Core::addresses).orElse(List.of())) {
+                sites.computeIfAbsent(address, _ -> new ArrayList<>()).add(site);
+            }
+        }
+        Map<URI, Set<SystemAlarm>> known = faults.computeIfAbsent(target, _ -> new ConcurrentHashMap<>());
+        known.keySet().retainAll(sites.keySet());
+        return Inspector.compareEach(sites.entrySet(), at -> {
+            URI address = at.getKey();
+            Set<SystemAlarm> problems = new HashSet<>();
+            List<Difference> differences = drift(client, address, subscribers.getOrDefault(address, Map.of()), problems);
+            for (ConfigNode site : at.getValue()) {
                 for (ConfigNode card : retiredWithService(client, address, site)) {
                     differences.add(new Difference(
                             card.path().child("imsi"),
                             new TextNode("it can attach; delete its document in " + address),
                             new TextNode("retired")));
-                    problems.computeIfAbsent(address, _ -> new HashSet<>()).add(CAN_ATTACH);
+                    problems.add(CAN_ATTACH);
+                }
+            }
+            known.put(address, problems);
+            return differences;
+        });
+    }
+
+    private static List<Difference> drift(
+            TargetClient client, URI address, Map<String, WantedObject> wanted, Set<SystemAlarm> problems)
+            throws BackendException {
+        List<Difference> differences = new ArrayList<>();
+        if (wanted.isEmpty()) {
+            return differences;
+        }
+        Database database = client.connect(address);
+        for (List<String> imsis : Database.portions(List.copyOf(wanted.keySet()))) {
+            for (SubscriberDocument found : client.documents(database, imsis).values()) {
+                WantedObject object = Objects.requireNonNull(wanted.get(found.imsi()));
+                try {
+                    compare(object, found).ifPresent(differences::add);
+                } catch (SubscriberDocument.UnreadableException e) {
+                    boolean evades = Subscriber.of(object.body()).isSuspended() && found.isActive();
+                    differences.add(difference(
+                            object,
+                            (evades ? "it can attach: " : "") + found.describe(e),
+                            evades ? "suspended" : "a subscriber"));
+                    problems.add(evades ? CAN_ATTACH : UNREADABLE);
                 }
             }
         }
-        faults.put(target, problems);
         return differences;
     }
 

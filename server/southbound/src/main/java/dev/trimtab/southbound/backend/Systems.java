@@ -9,8 +9,10 @@ public interface Systems {
      *
      * @param configuration as JSON; empty for the one that the adapter confirmed last
      */
-    List<Inspection.Difference> observe(String configuration)
-            throws BackendRefusedException, BackendUnavailableException;
+    Findings observe(String configuration) throws BackendRefusedException, BackendUnavailableException;
+
+    /** @param unknown why a system could not be compared; empty if all were. There are differences at the others then */
+    record Findings(List<Inspection.Difference> differences, String unknown) {}
 
     /** The drift that the adapter has corrected by itself since the last call. */
     List<Inspection.Difference> takeCorrections() throws BackendRefusedException, BackendUnavailableException;

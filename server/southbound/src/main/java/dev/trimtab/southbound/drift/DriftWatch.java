@@ -55,6 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DriftWatch implements Controller {
     private static final Logger log = LoggerFactory.getLogger(DriftWatch.class);
+    private static final int NAMED_MAX = 5;
     private static final String CHANGING = "a change is on its way";
     private static final String FAILED = "the comparison failed; the server's log has the cause";
     /** The delay of a drift check while the backend is being changed. */
@@ -130,19 +131,31 @@ public final class DriftWatch implements Controller {
         this.policy = context.connection().drift().policy();
     }
 
-    /** As {@link #look}, and waits for the result. */
+    /** As {@link #look}, and waits for the result. A system of an adapter that is down or refuses hides no drift at the others. */
     public Checked ask() throws InterruptedException {
-        return context.report().hasRefused() && backend.systems().isPresent() ? ofRefusingAdapter() : awaitLook();
+        boolean hasRefused = context.report().hasRefused();
+        List<String> troubled = hold.isOn() ? List.of() : context.report().systemsNotInSync();
+        if (backend.systems().isEmpty() || (!hasRefused && (troubled.isEmpty() || backend.session() == 0))) {
+            return awaitLook();
+        }
+        // The systems may have a part of what the adapter has not confirmed, so they are compared with that.
+        TargetSnapshot now = context.targets().require(target).snapshot();
+        boolean isUnsent = hasRefused || context.hasChangesWaiting();
+        String reason = hasRefused ? "it has refused a change" : notInSync(troubled);
+        if (Observed.of(() -> drivers.get().observe(now, isUnsent)) instanceof Observed.Compared found
+                && found.differences().findAny().isPresent()
+                && (!hasRefused || !found.unfit().isEmpty())) {
+            String remark = hasRefused ? found.remark() : reason;
+            return new Checked(context.id().name(), Optional.of(drift(found, _ -> true)), remark);
+        }
+        return hasRefused ? unknown(reason) : awaitLook();
     }
 
-    /** Its systems may have a part of what it has refused, so they are compared with that. The target stays "refused". */
-    private Checked ofRefusingAdapter() {
-        TargetSnapshot now = context.targets().require(target).snapshot();
-        if (Observed.of(() -> drivers.get().observe(now, true)) instanceof Observed.Compared found
-                && !found.unfit().isEmpty()) {
-            return new Checked(context.id().name(), Optional.of(drift(found, _ -> true)), found.remark());
-        }
-        return unknown("it has refused a change");
+    private String notInSync(List<String> systems) {
+        return "these systems are down, have drifted, or do not have their changes: "
+                + String.join(", ", systems.subList(0, Math.min(systems.size(), NAMED_MAX)))
+                + (systems.size() > NAMED_MAX ? " and " + (systems.size() - NAMED_MAX) + " more" : "")
+                + "; 'trimtab targets " + target + "' says why";
     }
 
     private synchronized Checked awaitLook() throws InterruptedException {
@@ -301,11 +314,9 @@ public final class DriftWatch implements Controller {
         if (backend.session() == 0) {
             return skip("there is no connection", SOON);
         }
-        if (!context.report().areSystemsInSync()) {
-            return skip(
-                    "one of its systems is down, has drifted, or does not have its changes; 'trimtab targets " + target
-                            + "' says which",
-                    SOON);
+        List<String> troubled = context.report().systemsNotInSync();
+        if (!troubled.isEmpty()) {
+            return skip(notInSync(troubled), SOON);
         }
         List<TargetSnapshot> sent = context.sent().snapshots();
         TargetSnapshot given = context.sent().confirmed().orElse(null);
@@ -420,7 +431,7 @@ public final class DriftWatch implements Controller {
         if (systems != null
                 && given != null
                 && backend.session() != 0
-                && Observed.of(() -> ReportedDrift.of(context, given, systems.takeCorrections()))
+                && Observed.of(() -> ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
                         instanceof Observed.Compared done) {
             audit(given, done.correctable(true), null);
         }
@@ -476,7 +487,9 @@ public final class DriftWatch implements Controller {
                 List<Path> deletions = unsent.isEmpty()
                         ? List.of()
                         : Route.between(List.of(confirmed), now).removed();
-                if (differences == 0 && !deletions.isEmpty()) {
+                if (differences == 0 && backend.systems().isPresent() && !compared.isConclusive()) {
+                    hold.keep(compared.remark(), false);
+                } else if (differences == 0 && !deletions.isEmpty()) {
                     hold.keep(
                             "it had not confirmed the deletion of " + deletions.size()
                                     + " nodes at the time of the backup",

@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.Inspection.Difference;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.BackendContext;
 import java.nio.charset.StandardCharsets;
@@ -23,11 +24,11 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class ReportedDrift {
     private ReportedDrift() {}
 
-    public static Observed.Compared of(BackendContext context, TargetSnapshot given, List<Difference> differences) {
+    public static Observed.Compared of(BackendContext context, TargetSnapshot given, Systems.Findings findings) {
         List<Edit> edits = new ArrayList<>();
         List<Edit> unfit = new ArrayList<>();
         long lost = 0;
-        for (Difference difference : differences) {
+        for (Difference difference : findings.differences()) {
             Instance at = PathResolver.resolve(given.model(), difference.path());
             Optional<NormalizedNode> ours = given.read(at.id());
             String found = difference.found().isEmpty() ? null : difference.found();
@@ -54,8 +55,8 @@ public final class ReportedDrift {
                 Map.of(),
                 hasLostMost,
                 List.of(),
-                true,
-                "");
+                findings.unknown().isEmpty(),
+                findings.unknown().isEmpty() ? "" : "a system could not be compared: " + findings.unknown());
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -415,9 +415,12 @@ public final class StateReport {
         report(edits);
     }
 
-    /** Whether every system behind the backend has what was intended, as far as it is known. */
-    public synchronized boolean areSystemsInSync() {
-        return systems.stream().allMatch(system -> system.status() == SystemHealth.Status.IN_SYNC);
+    /** The names of the systems behind the backend that are not known to have what was intended. */
+    public synchronized List<String> systemsNotInSync() {
+        return systems.stream()
+                .filter(system -> system.status() != SystemHealth.Status.IN_SYNC)
+                .map(SystemHealth::name)
+                .toList();
     }
 
     /** Whether a system behind the backend cannot be asked what it holds. */

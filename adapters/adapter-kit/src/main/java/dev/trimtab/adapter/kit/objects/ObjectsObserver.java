@@ -40,12 +40,9 @@ record ObjectsObserver(
             client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         }
         Map<URI, SystemContent> wanted = translators.apply(target).preview(configuration.json());
-        List<Inspector.Difference> differences = new ArrayList<>();
-        for (URI system :
-                new TreeSet<>(Sets.union(wanted.keySet(), ledgers.of(target).presentSystems()))) {
-            differences.addAll(observe(target, system, wanted.getOrDefault(system, SystemContent.NOTHING)));
-        }
-        return differences;
+        return Inspector.compareEach(
+                new TreeSet<>(Sets.union(wanted.keySet(), ledgers.of(target).presentSystems())),
+                system -> observe(target, system, wanted.getOrDefault(system, SystemContent.NOTHING)));
     }
 
     private List<Inspector.Difference> observe(TargetId target, URI system, SystemContent content)

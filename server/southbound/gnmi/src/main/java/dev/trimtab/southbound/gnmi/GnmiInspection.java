@@ -41,31 +41,31 @@ final class GnmiInspection implements Inspection, Systems {
 
     /** An inspector's answer is preferred: it is in the terms of the model, so it can be adopted. */
     @Override
-    public List<Difference> observe(String configuration) throws BackendRefusedException, BackendUnavailableException {
-        if (configuration.isEmpty() && features.getInspect()) {
-            return differences(Purpose.PURPOSE_DRIFT, "");
-        }
-        if (!features.getObserve()) {
+    public Findings observe(String configuration) throws BackendRefusedException, BackendUnavailableException {
+        boolean inspects = configuration.isEmpty() && features.getInspect();
+        if (!inspects && !features.getObserve()) {
             throw new BackendRefusedException(
                     "this adapter cannot compare its systems before it has got the configuration");
         }
-        return differences(Purpose.PURPOSE_OBSERVE, configuration);
+        InspectResponse answer = ask(inspects ? Purpose.PURPOSE_DRIFT : Purpose.PURPOSE_OBSERVE, configuration);
+        return new Findings(
+                differences(answer),
+                answer.getLeftOutCount() == 0 ? "" : answer.getLeftOut(0).getMessage());
     }
 
     @Override
     public List<Difference> takeCorrections() throws BackendRefusedException, BackendUnavailableException {
-        return features.getObserve() ? differences(Purpose.PURPOSE_CORRECTIONS, "") : List.of();
+        return features.getObserve() ? differences(ask(Purpose.PURPOSE_CORRECTIONS, "")) : List.of();
     }
 
     @Override
     public List<Difference> revocations(String configuration)
             throws BackendRefusedException, BackendUnavailableException {
-        return features.getObserve() ? differences(Purpose.PURPOSE_REVOCATIONS, configuration) : List.of();
+        return features.getObserve() ? differences(ask(Purpose.PURPOSE_REVOCATIONS, configuration)) : List.of();
     }
 
-    private List<Difference> differences(Purpose purpose, String configuration)
-            throws BackendRefusedException, BackendUnavailableException {
-        return ask(purpose, configuration).getDifferencesList().stream()
+    private static List<Difference> differences(InspectResponse answer) {
+        return answer.getDifferencesList().stream()
                 .map(one -> new Difference(Path.parse(one.getPath()), one.getFound(), one.getIntended()))
                 .toList();
     }
