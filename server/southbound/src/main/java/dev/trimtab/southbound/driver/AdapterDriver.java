@@ -203,7 +203,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             releases.enrol(context.id().target(), context.connection(), backend);
             isEnrolled = true;
         }
-        TargetSnapshot next = sequence.next(goal.to(), () -> gate.cut(goal));
+        TargetSnapshot next = sequence.next(goal, () -> gate.cut(goal));
         return next.revision().equals(goal.to().revision())
                 ? goal
                 : new Goal(next, goal.waiting().upTo(next), goal.followsSteps(), goal.known(), goal.now());
@@ -231,7 +231,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                         context.claimsOn(goal.to()),
                         new ChangePlanner.Options(goal.waiting().whole(), Map.of(), true, List.of()),
                         new DeviceReads(backend));
-        BackendChange change = sequence.attributed(plan.change(), goal.to());
+        BackendChange change = sequence.attributed(plan.change(), goal);
         return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
                 .correcting(drift(goal));
     }
@@ -326,7 +326,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean isUnsent = isRefused
                 || goal.known().hasRefused()
                 || !before.revision().equals(goal.to().revision());
-        if (!(observe(before, isUnsent) instanceof Observed.Compared left)) {
+        if (!(observe(before, isUnsent) instanceof Observed.Compared left) || !left.isConclusive()) {
             return Driver.super.corrected(goal, plan, isRefused);
         }
         Set<Edit> remaining = Set.copyOf(left.correctable(true));
@@ -347,7 +347,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 backend.features().reportsDeliveries() && !plan.change().isEmpty();
         results.confirmed(sent, awaitsSystems ? List.of() : steps, carried);
         if (awaitsSystems) {
-            deliveries.start();
+            deliveries.start(sent, results);
             if (!isRepeated) {
                 deliveries.accepted(sent, steps, carried, results);
             }
@@ -366,6 +366,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             results.lostTrack();
         }
         recorder.refused(goal, String.valueOf(refusal.getMessage()), results::hasArrived);
+        gate.refused(goal.to());
         if (goal.waiting().whole() && backend.systems().isPresent()) {
             backlog.resent(); // or each retry would correct later edits too
         }

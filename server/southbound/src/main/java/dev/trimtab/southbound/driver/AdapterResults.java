@@ -3,12 +3,15 @@ package dev.trimtab.southbound.driver;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;
@@ -26,11 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdapterResults {
     /** Begins the message about values that are not in effect. */
-    static final String EXCEPTIONS = "not all of it is in effect. ";
+    private static final String EXCEPTIONS = "not all of it is in effect. ";
 
     private final BackendId backend;
     private final Accounting accounting;
     private final Results results;
+    private final ChangeLog log;
     private final InstantSource clock;
     /** The transactions that have arrived since the adapter accepted a Set as a whole. */
     private final Set<Long> arrived = new HashSet<>();
@@ -43,6 +47,7 @@ final class AdapterResults {
         this.backend = context.id();
         this.accounting = context.accounting();
         this.results = context.results();
+        this.log = context.log();
         this.clock = context.clock();
     }
 
@@ -118,6 +123,20 @@ final class AdapterResults {
     /** Why something of an earlier transaction of a Set is not in effect; empty if all of it is. */
     String exceptions(Backlog.Step step) {
         return words(touched(step));
+    }
+
+    /**
+     * The same of a transaction that an earlier reconciler has sent. Which remarks it added is not known any more, so it gets those of the
+     * nodes that it edited, and the newest one gets all.
+     */
+    String exceptions(TargetResult earlier, TargetSnapshot sent) {
+        if (earlier.message().isEmpty() || earlier.revision().equals(sent.revision())) {
+            return earlier.message().isEmpty() ? "" : words(remarks());
+        }
+        List<Path> edited = log.transaction(earlier.index()).map(one -> one.targets().get(backend.target())).stream()
+                .flatMap(change -> change.edits().stream().map(Edit::path))
+                .toList();
+        return exceptions(new Backlog.Step(earlier.revision(), earlier.index(), edited));
     }
 
     private Stream<Remark> remarks() {

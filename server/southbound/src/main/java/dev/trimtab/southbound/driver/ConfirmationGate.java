@@ -33,6 +33,9 @@ final class ConfirmationGate {
     private final SentRevisions revisions;
     private final RevisionMarks marks;
 
+    /** The revision of the last Set that the adapter has refused. */
+    private Revision refused = Revision.NONE;
+
     /** The last revision that was found to be destructive, so that each poll need not ask again. */
     private @Nullable Revision destructive;
 
@@ -59,7 +62,18 @@ final class ConfirmationGate {
                 next.revision().value(),
                 deleted(changes),
                 !context.correctsDrift(),
-                undoImports(changes));
+                undoImports(untried(changes)));
+    }
+
+    void refused(TargetSnapshot sent) {
+        refused = sent.revision();
+    }
+
+    /** A refused change is repeated with each later one. It must not turn the undo of an import into a deletion. */
+    private List<LoggedChange> untried(List<LoggedChange> changes) {
+        return changes.stream()
+                .filter(one -> one.revision().compareTo(refused) > 0)
+                .toList();
     }
 
     boolean undoImports(List<LoggedChange> changes) {
@@ -70,7 +84,7 @@ final class ConfirmationGate {
     Optional<Revision> cut(Goal goal) {
         Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
         List<LoggedChange> changes =
-                marks.hasUndo(goal.to().target(), from, goal.to().revision()) ? goal.changes(context) : List.of();
+                marks.hasUndo(goal.to().target(), from, goal.to().revision()) ? untried(goal.changes(context)) : List.of();
         return IntStream.range(1, changes.size())
                 .filter(i -> onlyReleases(changes.get(i).lineage())
                         != onlyReleases(changes.getFirst().lineage()))

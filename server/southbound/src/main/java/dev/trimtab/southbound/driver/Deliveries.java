@@ -49,13 +49,7 @@ final class Deliveries implements AutoCloseable {
     private final Map<Long, Followed> open = new ConcurrentHashMap<>();
 
     /** @param exceptions the remark on values that are not in effect */
-    private record Followed(TargetResult last, String exceptions) {
-        /** A stored result has the remark at the end of its message. */
-        static Followed stored(TargetResult last) {
-            int start = last.message().indexOf(AdapterResults.EXCEPTIONS);
-            return new Followed(last, start < 0 ? "" : last.message().substring(start));
-        }
-    }
+    private record Followed(TargetResult last, String exceptions) {}
 
     /** The adapter's report on the revisions that follow {@code after}, up to the one under which the report is filed. */
     private record Report(long after, Status status, String reason) {}
@@ -68,11 +62,11 @@ final class Deliveries implements AutoCloseable {
     }
 
     /** The first call takes up the transactions that an earlier reconciler has left open. */
-    void start() {
+    void start(TargetSnapshot sent, AdapterResults remarks) {
         if (poller.getState() == Thread.State.NEW) {
             context.results()
                     .undelivered(context.id())
-                    .forEach(result -> open.put(result.index(), Followed.stored(result)));
+                    .forEach(result -> open.put(result.index(), new Followed(result, remarks.exceptions(result, sent))));
             poller.start();
         }
     }

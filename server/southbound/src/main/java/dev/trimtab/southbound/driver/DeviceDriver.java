@@ -182,7 +182,6 @@ final class DeviceDriver implements Driver {
 
     @Override
     public Goal next(Goal goal) throws BackendRefusedException, BackendUnavailableException {
-        backlog.keepSnapshots(false);
         boolean isWhole = goal.waiting().whole();
         if (isWhole) {
             setAside.retry(true);

@@ -1,71 +1,124 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.SentRevisions;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * Gives a backend that asks for it each transaction in a Set of its own, with its author and comment. A refused transaction goes with the
- * next one, and so do those whose configurations the {@link Backlog} does not have. Not thread-safe.
+ * Gives a backend that asks for it each transaction in a Set of its own, with its author and comment. A refused transaction goes with the next
+ * one. The configurations on the way come from the log, so an undo is sent in the same way after a restart. Not thread-safe.
  */
 final class TransactionSequence {
+    private static final int REBUILT_MAX = 1000;
+
+    private final RevisionMarks marks;
     private final Backend backend;
     private final Backlog backlog;
     private final SentRevisions revisions;
     private final ChangeLog log;
     private Revision least = new Revision(0);
+    private Revision newest = new Revision(0);
+
+    /** The next configurations, so that a long backlog is read from the log only once. */
+    private final NavigableMap<Revision, TargetSnapshot> rebuilt = new TreeMap<>();
 
     TransactionSequence(BackendContext context, Backend backend, Backlog backlog) {
         this.backend = backend;
         this.backlog = backlog;
         this.revisions = context.sent();
         this.log = context.log();
+        this.marks = context.marks();
     }
 
     /**
-     * The next configuration to send on the way to {@code intended}. Never older than one that the backend may have.
+     * The next configuration to send on the way to a goal. Never older than one that the backend may have.
      *
      * @param cut gives the revision, if any, after which the other backends get a new Set
      */
-    TargetSnapshot next(TargetSnapshot intended, Supplier<Optional<Revision>> cut) {
-        if (backend.features().wantsEachTransaction()) {
-            backlog.keepSnapshots(true);
-        } else {
-            raise(cut.get().orElse(intended.revision()));
-        }
+    TargetSnapshot next(Goal goal, Supplier<Optional<Revision>> cut) {
+        TargetSnapshot intended = goal.to();
+        Optional<Revision> confirmed = revisions.confirmed().map(TargetSnapshot::revision);
+        newest = intended.revision();
         revisions.snapshots().forEach(sent -> raise(sent.revision()));
-        revisions.confirmed().ifPresent(confirmed -> raise(confirmed.revision().next()));
-        return backlog.first(least)
-                .filter(next -> next.revision().compareTo(intended.revision()) < 0
-                        && next.model().equals(intended.model()))
-                .orElse(intended);
+        confirmed.ifPresent(revision -> raise(revision.next()));
+        if (!backend.features().wantsEachTransaction()) {
+            raise(cut.get().orElse(newest));
+        } else if (confirmed.isEmpty() || !marks.hasUndo(intended.target(), confirmed.get(), newest)) {
+            raise(goal.steps().isEmpty() ? newest : goal.steps().getFirst().revision());
+        }
+        rebuilt.headMap(least).clear();
+        if (rebuilt.isEmpty() && least.compareTo(newest) < 0) {
+            rebuild(goal);
+        }
+        if (rebuilt.isEmpty() || !rebuilt.firstEntry().getValue().model().equals(intended.model())) {
+            return intended;
+        }
+        if (!goal.followsSteps()) {
+            backlog.missed(newest); // or the reconciler would stop where the steps do
+        }
+        return rebuilt.firstEntry().getValue();
+    }
+
+    /** Takes the logged changes back from the goal, up to a migration or the start of the log. */
+    private void rebuild(Goal goal) {
+        TargetSnapshot after = goal.to();
+        List<LoggedChange> changes = log.between(
+                Optional.of(new Revision(least.value() - 1)),
+                after,
+                goal.steps().stream()
+                        .collect(Collectors.toMap(Backlog.Step::revision, Backlog.Step::transaction, Math::max)));
+        for (int i = changes.size() - 1; i > 0 && changes.get(i).change().migrated().isEmpty(); i--) {
+            LoggedChange before = changes.get(i - 1);
+            after = new TargetSnapshot(
+                    after.target(),
+                    after.served(),
+                    before.revision(),
+                    before.transaction(),
+                    log.transaction(before.transaction()).map(Transaction::time).orElse(after.time()),
+                    TreeEdits.applied(
+                            after.intended(),
+                            after.model(),
+                            TreeEdits.reverse(changes.get(i).change().edits())));
+            rebuilt.put(after.revision(), after);
+            if (rebuilt.size() > REBUILT_MAX || (rebuilt.size() > 1 && !backend.features().wantsEachTransaction())) {
+                rebuilt.pollLastEntry();
+            }
+        }
     }
 
     /** A later transaction may fix what was refused, or undo what was not confirmed, so it does not wait. */
     void mergeWithNext(TargetSnapshot sent) {
         raise(sent.revision().next());
-        if (backlog.first(least).isPresent()) {
+        if (least.compareTo(newest) <= 0) {
             backlog.signal();
         }
     }
 
     /** The change with its transaction. What a backend gets when it is added, or once more, is nobody's transaction. */
-    BackendChange attributed(BackendChange change, TargetSnapshot sent) {
+    BackendChange attributed(BackendChange change, Goal goal) {
+        TargetSnapshot sent = goal.to();
         Revision revision = sent.revision();
         boolean isNew = revisions
                 .confirmed()
                 .map(confirmed -> confirmed.revision().compareTo(revision) < 0)
-                .orElseGet(() -> backlog.first(revision)
-                        .filter(step -> step.revision().equals(revision))
-                        .isPresent());
+                .orElseGet(() -> goal.steps().stream().anyMatch(step -> step.revision().equals(revision)));
         return !isNew || !backend.features().wantsEachTransaction()
                 ? change
                 : log.transaction(sent.transaction())

@@ -10,11 +10,7 @@ import dev.trimtab.southbound.diff.ChangedPaths;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +22,6 @@ public final class Backlog {
     private static final int CHANGES_MAX = 1000;
 
     private final List<Step> steps = new ArrayList<>();
-    /** The configurations after the steps, for a backend that gets each transaction. Other adapters have the first few kept. */
-    private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
-
-    private int snapshotsMax = 8;
     /** The configuration after the last step; null while there are no steps. */
     private @Nullable TargetSnapshot newest;
     /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
@@ -117,26 +109,10 @@ public final class Backlog {
         if (steps.size() < CHANGES_MAX) {
             List<Path> touched = change.edits().stream().map(Edit::path).toList();
             steps.add(new Step(newest.revision(), change.transaction(), touched));
-            if (snapshots.size() < snapshotsMax) {
-                snapshots.put(newest.revision(), newest);
-            }
-        } else {
+            } else {
             forgotten = newest.revision();
         }
         signal();
-    }
-
-    /** Sets whether the backend gets each transaction by itself. */
-    public synchronized void keepSnapshots(boolean isWanted) {
-        snapshotsMax = isWanted ? CHANGES_MAX : 0;
-        if (!isWanted) {
-            snapshots.clear();
-        }
-    }
-
-    /** The configuration after the first step that leads to {@code least} or beyond, if it is kept. */
-    public synchronized Optional<TargetSnapshot> first(Revision least) {
-        return Optional.ofNullable(snapshots.ceilingEntry(least)).map(Map.Entry::getValue);
     }
 
     /** The paths of the changes up to {@code newest} are unknown. */
@@ -189,7 +165,6 @@ public final class Backlog {
     /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
     public synchronized void confirmed(Revision revision) {
         answered = seen;
-        snapshots.headMap(revision, true).clear();
         steps.removeIf(step -> step.revision().compareTo(revision) <= 0);
         newest = steps.isEmpty() ? null : newest;
         if (forgotten != null && forgotten.compareTo(revision) <= 0) {
