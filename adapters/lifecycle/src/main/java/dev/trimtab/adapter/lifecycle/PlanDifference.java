@@ -71,6 +71,8 @@ final class PlanDifference {
                 + (isFleet(plan)
                         ? "If Fleet has accepted it, it stays there, paused"
                         : "Its file stays in Git, suspended")
+                + ". It may be uninstalled after all if " + (isFleet(plan) ? "Fleet" : "Flux")
+                + " reports before the undo that it has installed it as Helm's revision 1"
                 + ". To uninstall it, delete it from the configuration instead";
     }
 
