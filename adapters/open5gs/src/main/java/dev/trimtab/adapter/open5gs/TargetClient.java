@@ -222,6 +222,11 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
+    public boolean onlyRemoves(JsonNode accepted, JsonNode wanted) {
+        return Subscriber.of(wanted).isSuspended() || SystemClient.super.onlyRemoves(accepted, wanted);
+    }
+
+    @Override
     public List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
             throws BackendException {
         List<Inspector.Difference> revoked = new ArrayList<>();

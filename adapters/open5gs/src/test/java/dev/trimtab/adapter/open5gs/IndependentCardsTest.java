@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.fixtures.open5gs.Operator;
 import java.util.List;
 import java.util.Objects;
@@ -37,12 +38,12 @@ class IndependentCardsTest extends DatabaseFixture {
         acme.set("/device-group/0/mbr", "{'uplink': '5000'}");
         assertThat(adapter.preview(ACME, acme.configuration()).getFirst().text())
                 .contains("drift: it has no subscriber '" + Operator.imsi(1));
-        report();
+        assertThatThrownBy(this::report).hasMessageContainingAll(Operator.imsi(1), "is gone");
 
         assertThat(drift()).containsExactlyInAnyOrder("\"no document\"", "\"suspended\"");
         assertThat(adapter.remarks(ACME))
-                .filteredOn(remark -> remark.enforced().startsWith("what the database has"))
-                .hasSize(2);
+                .map(Remark::status)
+                .containsOnlyOnce(Remark.Status.REFUSED, Remark.Status.DIFFERS);
         adapter.prepareCorrection(ACME);
         report();
         assertThat(drift()).isEmpty();

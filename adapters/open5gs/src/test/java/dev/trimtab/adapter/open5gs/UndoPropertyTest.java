@@ -131,10 +131,15 @@ class UndoPropertyTest extends DatabaseFixture {
     }
 
     private void send(boolean isUndo) throws BackendException {
-        adapter.apply(
-                ACME,
-                acme.configuration(),
-                new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), reportsDrift, false));
+        try {
+            adapter.apply(
+                    ACME,
+                    acme.configuration(),
+                    new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), reportsDrift, false));
+        } catch (BackendRefusedException e) {
+            assertThat(isEdited).as(e.reason()).isTrue();
+            assertThat(e).hasMessageContaining("is gone at the system");
+        }
         if (!isEdited) {
             assertThat(drift()).isEmpty();
         }

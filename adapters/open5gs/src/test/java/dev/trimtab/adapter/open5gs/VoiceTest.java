@@ -1,13 +1,13 @@
 package dev.trimtab.adapter.open5gs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
-import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.fixtures.open5gs.Apn;
 import dev.trimtab.fixtures.open5gs.Operator;
@@ -310,10 +310,8 @@ class VoiceTest extends DatabaseFixture {
         take(false);
         subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(2)));
         for (int rate : List.of(5000, 6000)) {
-            List<Remark> known = adapter.remarks(ACME);
             acme.set("/device-group/0/mbr", "{'downlink': '%d'}".formatted(rate));
-            report();
-            assertThat(adapter.remarks(ACME)).anyMatch(remark -> !known.contains(remark));
+            assertThatThrownBy(this::report).hasMessageContainingAll(Operator.imsi(2), "is gone");
         }
         Configuration before = acme.configuration();
         importAll();

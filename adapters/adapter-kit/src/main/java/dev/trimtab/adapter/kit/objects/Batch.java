@@ -13,7 +13,7 @@ public interface Batch extends AutoCloseable {
     /** As {@link SystemClient#put}. */
     void put(WantedObject object, boolean isKnown) throws BackendException;
 
-    /** A {@link #put} of an object whose last accepted body is known, for a client that sends only the difference. */
+    /** A {@link #put} of an object whose last accepted body is known, for a client that sends only the difference. If the system lacks the object, it gets all of it. */
     default void update(WantedObject object, JsonNode accepted) throws BackendException {
         put(object, true);
     }

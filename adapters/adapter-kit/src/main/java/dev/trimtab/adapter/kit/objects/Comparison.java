@@ -8,13 +8,13 @@ import com.google.common.collect.Lists;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,26 +28,46 @@ record Comparison(SystemClient client) {
 
     /** The readable ones among the objects of an endpoint that differ. */
     List<Inspector.Difference> of(URI endpoint, List<WantedObject> objects) throws BackendException {
-        Map<ObjectKey, WantedObject> byKey = new LinkedHashMap<>();
-        objects.forEach(object -> byKey.put(object.key(), object));
-        List<Inspector.Difference> differences = new ArrayList<>();
-        for (List<ObjectKey> keys : reads(byKey.keySet())) {
-            Map<ObjectKey, JsonNode> held = client.read(endpoint, keys);
-            keys.forEach(key ->
-                    of(Objects.requireNonNull(byKey.get(key)), held.get(key)).ifPresent(differences::add));
+        Map<ObjectKey, JsonNode> held = read(endpoint, objects);
+        return objects.stream()
+                .filter(object -> object.key().kind().isReadable())
+                .flatMap(object -> of(object, held.get(object.key())).stream())
+                .toList();
+    }
+
+    /** What an endpoint holds of the readable ones among these objects. */
+    Map<ObjectKey, JsonNode> read(URI endpoint, List<WantedObject> objects) throws BackendException {
+        Map<ObjectKey, JsonNode> held = new HashMap<>();
+        for (List<ObjectKey> keys :
+                reads(objects.stream().map(WantedObject::key).toList())) {
+            held.putAll(client.read(endpoint, keys));
         }
-        return differences;
+        return held;
+    }
+
+    boolean isBulk(ObjectKey key) {
+        return client.bulkWriter().filter(bulk -> bulk.kind().equals(key.kind())).isPresent();
+    }
+
+    /** Whether an update of an object is not sent if its system lacks it, under a policy that corrects no drift. */
+    boolean staysDeleted(ObjectKey key) {
+        return key.kind().isReadable() && client.canDrift(key.kind()) && !isBulk(key);
+    }
+
+    /** The reason why such an update waits. */
+    static String waits(TargetId target, ObjectKey key) {
+        return key + " is gone at the system, so its change is not sent. 'trimtab drift " + target
+                + " --correct' writes it whole. To do without it, delete it from the configuration";
     }
 
     /** Splits the readable ones among these objects into requests. Those of a bulk writer are read together. */
     List<List<ObjectKey>> reads(Collection<ObjectKey> keys) {
-        ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
         List<List<ObjectKey>> reads = new ArrayList<>(Lists.partition(
                 keys.stream()
-                        .filter(key -> key.kind().isReadable() && !key.kind().equals(bulk))
+                        .filter(key -> key.kind().isReadable() && !isBulk(key))
                         .toList(),
                 client.readsAtOnce()));
-        reads.add(keys.stream().filter(key -> key.kind().equals(bulk)).toList());
+        reads.add(keys.stream().filter(this::isBulk).toList());
         reads.removeIf(List::isEmpty);
         return reads;
     }

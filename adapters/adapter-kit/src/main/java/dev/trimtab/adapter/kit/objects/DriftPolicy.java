@@ -3,7 +3,9 @@ package dev.trimtab.adapter.kit.objects;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.util.Collection;
@@ -22,6 +24,7 @@ final class DriftPolicy {
     private static final int CORRECTIONS_MAX = 1000;
 
     private final Map<TargetId, ChangeInfo> changes = new ConcurrentHashMap<>();
+    private final Map<TargetId, Set<Path>> unrestored = new ConcurrentHashMap<>();
     private final Storage storage;
     private final Set<String> reporting = ConcurrentHashMap.newKeySet();
     private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
@@ -95,6 +98,23 @@ final class DriftPolicy {
 
     void noteChange(TargetId target, ChangeInfo change) {
         changes.put(target, change);
+        unrestored.remove(target);
+    }
+
+    /** The system has refused the values that others had given to the object of a node. */
+    void noteUnrestored(TargetId target, Path node) {
+        unrestored.computeIfAbsent(target, _ -> ConcurrentHashMap.newKeySet()).add(node);
+    }
+
+    /** The remarks on what the last change could not give back. */
+    List<Remark> remarks(TargetId target) {
+        return unrestored.getOrDefault(target, Set.of()).stream()
+                .map(node -> new Remark(
+                        node,
+                        Remark.Status.DIFFERS,
+                        "The system refuses the values that the object had before, so it keeps the configured ones.",
+                        "the values that were configured last"))
+                .toList();
     }
 
     ChangeInfo lastChange(TargetId target) {

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +91,11 @@ final class Driver {
             List<Plan> batches = rest.split(client.split(endpoint, rest.puts(), rest.deletes()));
             List<WantedObject> all = Lazy.list(() -> at(endpoint, goal.all(), overwritten));
             Level level = rest.puts().size() + rest.deletes().size() > LOGGED_MAX ? Level.DEBUG : Level.INFO;
-            Portions.Step<Plan> send = batch -> {
+            Portions.Step<Plan> send = planned -> {
+                Plan batch = withoutGone(target, endpoint, planned, refused);
+                if (batch.isEmpty()) {
+                    return;
+                }
                 Map<ObjectKey, ObjectNode> found = others.found(ledger, endpoint, batch.puts());
                 Map<ObjectKey, JsonNode> read = readDoubtful(
                         ledger,
@@ -123,6 +129,44 @@ final class Driver {
         }
         overwritten.forEach(object -> ledger.noteReturned(object.key()));
         return !plan.isEmpty();
+    }
+
+    /**
+     * Where drift is not corrected, an update does not bring back an object that somebody has deleted.
+     *
+     * @param refused gets the reasons, if the system converges in the background
+     * @throws BackendRefusedException with the nodes that wait, at any other system
+     */
+    private Plan withoutGone(TargetId target, URI endpoint, Plan plan, Set<String> refused)
+            throws BackendRefusedException {
+        Ledger ledger = ledgers.of(target);
+        var comparison = new Comparison(client);
+        List<WantedObject> gone = new ArrayList<>(plan.puts());
+        gone.removeIf(object -> drift.corrects(target, object.key())
+                || !comparison.staysDeleted(object.key())
+                || ledger.accepted(object.key()).isEmpty());
+        try {
+            Set<ObjectKey> held = comparison.read(endpoint, gone).keySet();
+            gone.removeIf(object -> held.contains(object.key()));
+        } catch (BackendException e) {
+            return plan; // a failed read blocks no change
+        }
+        Map<Path, String> waiting = new HashMap<>();
+        for (WantedObject object : gone) {
+            if (client.onlyRemoves(ledger.accepted(object.key()).orElseThrow(), object.body())) {
+                ledger.noteAccepted(object);
+            } else {
+                waiting.put(object.origin(), Comparison.waits(target, object.key()));
+            }
+        }
+        if (!waiting.isEmpty() && !client.convergesInBackground()) {
+            throw BackendRefusedException.ofNodes(waiting);
+        }
+        refused.addAll(waiting.values());
+        Set<ObjectKey> keys = gone.stream().map(WantedObject::key).collect(Collectors.toSet());
+        List<WantedObject> puts = new ArrayList<>(plan.puts());
+        puts.removeIf(object -> keys.contains(object.key()));
+        return new Plan(puts, plan.returned(), plan.deletes());
     }
 
     private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
@@ -220,6 +264,7 @@ final class Driver {
         }
 
         private void warnOverwritten(ObjectKey key, BackendRefusedException refusal) {
+            ledger.origin(key).ifPresent(node -> drift.noteUnrestored(target, node));
             log.atWarn()
                     .addKeyValue("target", target)
                     .addKeyValue("object", key)

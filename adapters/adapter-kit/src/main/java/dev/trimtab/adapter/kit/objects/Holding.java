@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Compares what a system was given with what it gives back. */
 final class Holding {
@@ -22,6 +24,19 @@ final class Holding {
             case BOOLEAN -> held.asBoolean() == sent.asBoolean();
             case NULL, MISSING, BINARY, POJO -> held.isMissingNode() || held.equals(sent);
         };
+    }
+
+    /** Whether {@code part} is {@code whole} without some of its members and elements. */
+    static boolean isPartOf(JsonNode part, JsonNode whole) {
+        if (part.isArray()) {
+            Set<JsonNode> same = whole.valueStream().collect(Collectors.toSet());
+            return part.valueStream()
+                    .allMatch(one ->
+                            same.contains(one) || whole.valueStream().anyMatch(other -> isPartOf(one, other)));
+        }
+        return part.isObject()
+                ? part.propertyStream().allMatch(one -> isPartOf(one.getValue(), whole.path(one.getKey())))
+                : !whole.isMissingNode() && isHeld(part, whole);
     }
 
     private static boolean isArrayHeld(JsonNode sent, JsonNode held) {

@@ -242,6 +242,13 @@ sealed class LedgerView permits Ledger {
                         .map(body -> new WantedObject(key, entry.system(), entry.origin(), body)));
     }
 
+    /** As {@link #acceptedObject}, or as it is settled while that is in doubt. */
+    synchronized Optional<WantedObject> lastSent(ObjectKey key) {
+        return acceptedObject(key).or(() -> Optional.ofNullable(entries.get(key))
+                .flatMap(entry -> Optional.ofNullable(entry.settled())
+                        .map(body -> new WantedObject(key, entry.system(), entry.origin(), body))));
+    }
+
     synchronized Optional<Path> origin(ObjectKey key) {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::origin);
     }

@@ -53,6 +53,9 @@ final class ManagedSystem implements AutoCloseable {
 
     private final Map<TargetId, Recovery> recoveries = new ConcurrentHashMap<>();
 
+    /** The objects of each target's last change, if that was refused. The undo of an import does not settle them. */
+    private final Map<TargetId, List<WantedObject>> refused = new ConcurrentHashMap<>();
+
     /** A change that an endpoint out of reach has not accepted yet. */
     private record Unfinished(Goal goal, Instant until) {}
 
@@ -103,10 +106,11 @@ final class ManagedSystem implements AutoCloseable {
         try {
             Goal goal = ledger.goal(address, wanted, transaction);
             goal.objects().stream()
-                    .filter(object -> ledger.isLeftAsItIs(object, change))
+                    .filter(object -> ledger.isLeftAsItIs(object, change) && !wasRefused(target, object))
                     .forEach(ledger::noteAccepted);
             boolean isTold = writer.reach(target, goal);
             unfinished.remove(target);
+            refused.remove(target);
             if (isTold) {
                 health.changed(target, address, readiness(target, wanted));
             } else {
@@ -114,6 +118,7 @@ final class ManagedSystem implements AutoCloseable {
             }
         } catch (BackendRefusedException e) {
             unfinished.remove(target);
+            refused.put(target, wanted);
             throw failed(
                     target,
                     Goal.whole(wanted, transaction),
@@ -123,6 +128,12 @@ final class ManagedSystem implements AutoCloseable {
         } finally {
             saveAndUnlock(ledger);
         }
+    }
+
+    private boolean wasRefused(TargetId target, WantedObject object) {
+        List<WantedObject> objects = refused.getOrDefault(target, List.of());
+        int at = SystemContent.search(objects, object.key());
+        return at >= 0 && objects.get(at).equals(object);
     }
 
     /** Hands a target's objects to this system's new route, if it is one. */
@@ -316,6 +327,7 @@ final class ManagedSystem implements AutoCloseable {
         try {
             unfinished.remove(target);
             assignments.remove(target);
+            refused.remove(target);
             recoveries.remove(target);
             leftBehind.expire(target);
             ledger.forget(address);

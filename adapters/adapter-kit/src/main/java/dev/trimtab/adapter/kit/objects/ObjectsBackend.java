@@ -434,6 +434,7 @@ public final class ObjectsBackend implements Backend {
         ledger.presentSystems()
                 .forEach(system -> remarks.addAll(client.forTarget(target)
                         .remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
+        remarks.addAll(drift.remarks(target));
         return remarks;
     }
 

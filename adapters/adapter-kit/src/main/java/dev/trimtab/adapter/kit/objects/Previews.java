@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -9,6 +10,7 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,12 +27,14 @@ final class Previews {
     private final Ledger ledger;
     private final AllowedHosts hosts;
     private final ChangeInfo change;
+    private final Comparison comparison;
 
     Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts, ChangeInfo change) {
         this.change = change;
         this.target = target;
         this.hosts = hosts;
         this.client = client;
+        this.comparison = new Comparison(client);
         this.ledger = ledger;
     }
 
@@ -50,9 +54,10 @@ final class Previews {
             BackendRefusedException refusal =
                     wanted.getOrDefault(system, SystemContent.NOTHING).refusal();
             try {
-                String text = refusal != null ? refusal.reason() : text(system, Change.objects(wanted, ledger, system));
-                if (!text.isEmpty()) {
-                    previews.add(new Preview(system.toString(), text, refusal != null));
+                var waiting = new StringBuilder(refusal == null ? "" : refusal.reason());
+                String text = refusal != null ? "" : text(system, Change.objects(wanted, ledger, system), waiting);
+                if (!text.isEmpty() || !waiting.isEmpty()) {
+                    previews.add(new Preview(system.toString(), waiting + text, !waiting.isEmpty()));
                 }
             } catch (BackendException e) {
                 previews.add(failure(system, e));
@@ -89,7 +94,8 @@ final class Previews {
         return new Preview(system.toString(), (isRefusal ? "" : "no preview: ") + e.reason(), isRefusal);
     }
 
-    private String text(URI system, List<WantedObject> wanted) throws BackendException {
+    /** @param waiting gets a line for each update that is not sent */
+    private String text(URI system, List<WantedObject> wanted, StringBuilder waiting) throws BackendException {
         Goal goal = ledger.goal(system, wanted, Optional.empty());
         Plan plan =
                 Plan.of(goal.objects(), List.of(), ledger.present(system, goal).reversed(), ledger);
@@ -110,8 +116,12 @@ final class Previews {
             List<ObjectKey> deletes = leaving.getOrDefault(false, List.of()).stream()
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
-            text.append(client.preview(endpoint, puts, deletes, change).orElseGet(() -> names(puts, deletes, moves)));
-            text.append(drift(endpoint, puts));
+            Set<ObjectKey> gone = new HashSet<>();
+            String drift = drift(endpoint, puts, deletes, gone);
+            puts = sent(puts, gone, waiting);
+            Optional<String> own = client.preview(endpoint, puts, deletes, change);
+            text.append(own.isPresent() ? own.get() : names(endpoint, puts, deletes, moves, gone))
+                    .append(drift);
             if (!deletes.isEmpty()) {
                 List<ObjectKey> released = leaving.getOrDefault(true, List.of()).stream()
                         .filter(key -> key.endpoint().equals(endpoint))
@@ -130,25 +140,62 @@ final class Previews {
         return text.toString();
     }
 
-    /** Where the objects that are about to be updated are not as the system accepted them. */
-    private String drift(URI endpoint, List<WantedObject> puts) {
-        List<WantedObject> known = puts.stream()
-                .flatMap(object -> ledger.acceptedObject(object.key()).stream())
+    /** The puts without the updates of objects that stay deleted. */
+    private List<WantedObject> sent(List<WantedObject> puts, Set<ObjectKey> gone, StringBuilder waiting) {
+        List<WantedObject> sent = new ArrayList<>();
+        for (WantedObject object : puts) {
+            ObjectKey key = object.key();
+            JsonNode accepted = ledger.accepted(key).orElse(null);
+            if (!change.reportsDrift() || !gone.contains(key) || accepted == null || !comparison.staysDeleted(key)) {
+                sent.add(object);
+            } else if (!client.onlyRemoves(accepted, object.body())) {
+                waiting.append(Comparison.waits(target, key)).append('\n');
+            }
+        }
+        return sent;
+    }
+
+    /**
+     * Where the objects that are about to be updated or deleted are not as the system accepted them.
+     *
+     * @param gone gets those that the system lacks
+     */
+    private String drift(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, Set<ObjectKey> gone) {
+        List<WantedObject> known = Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                .flatMap(key -> ledger.lastSent(key).stream())
                 .toList();
-        List<WantedObject> some = known.subList(0, Math.min(known.size(), client.readsAtOnce()));
+        return compare("drift: it has ", known, some -> {
+                    Map<ObjectKey, JsonNode> held = comparison.read(endpoint, some);
+                    some.stream()
+                            .map(WantedObject::key)
+                            .filter(key -> !held.containsKey(key))
+                            .forEach(gone::add);
+                    return held;
+                })
+                + client.unverifiable()
+                        .map(reason -> "not compared: " + reason + "\n")
+                        .orElse("");
+    }
+
+    private interface Read {
+        Map<ObjectKey, JsonNode> of(List<WantedObject> objects) throws BackendException;
+    }
+
+    /** A line for each object that differs, of as many as one request reads. */
+    private String compare(String prefix, List<WantedObject> objects, Read read) {
+        List<WantedObject> all = objects.stream()
+                .filter(object -> object.key().kind().isReadable())
+                .toList();
+        List<WantedObject> some = all.subList(0, Math.min(all.size(), client.readsAtOnce()));
         try {
-            return new Comparison(client)
-                            .of(endpoint, some).stream()
-                                    .map(one -> "drift: it has "
-                                            + Objects.requireNonNull(one.found())
-                                                    .asText() + "\n")
-                                    .collect(Collectors.joining())
-                    + (some.size() < known.size()
-                            ? "not compared: " + (known.size() - some.size()) + " more objects\n"
-                            : "")
-                    + client.unverifiable()
-                            .map(reason -> "not compared: " + reason + "\n")
-                            .orElse("");
+            Map<ObjectKey, JsonNode> held = some.isEmpty() ? Map.of() : read.of(some);
+            return some.stream()
+                            .filter(object -> held.containsKey(object.key()) || ledger.knows(object.key()))
+                            .flatMap(object -> comparison.of(object, held.get(object.key())).stream())
+                            .map(one ->
+                                    prefix + Objects.requireNonNull(one.found()).asText() + "\n")
+                            .collect(Collectors.joining())
+                    + (some.size() < all.size() ? "not compared: " + (all.size() - some.size()) + " more objects\n" : "");
         } catch (BackendException e) {
             return "not compared: " + e.reason() + "\n";
         }
@@ -170,15 +217,27 @@ final class Previews {
     }
 
     /** No bodies: they may have secrets. */
-    private String names(List<WantedObject> puts, List<ObjectKey> deletes, Moves moves) {
+    private String names(
+            URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, Moves moves, Set<ObjectKey> gone) {
         Set<ObjectKey> missing = ledger.missing(puts);
         missing.addAll(moves.to().keySet());
         moves.to().values().forEach(missing::remove);
+        List<WantedObject> added = puts.stream()
+                .filter(object -> missing.contains(object.key())
+                        && !ledger.knows(object.key())
+                        && !comparison.isBulk(object.key()))
+                .toList();
+        String overwritten = compare("overwrites: it has ", added, some -> {
+            Map<ObjectKey, JsonNode> found = client.find(endpoint, some);
+            missing.removeAll(found.keySet());
+            return found;
+        });
+        missing.addAll(gone);
         var text = new StringBuilder();
         puts.forEach(object -> text.append(missing.contains(object.key()) ? "create " : "update ")
                 .append(object.key())
                 .append('\n'));
         deletes.forEach(key -> text.append("delete ").append(key).append('\n'));
-        return text.toString();
+        return text + overwritten;
     }
 }

@@ -96,6 +96,14 @@ public interface SystemClient extends SharedClient {
         return accepted;
     }
 
+    /**
+     * Whether an update only takes something away, as a deletion or a suspension does. If the object is gone at its system and drift is not
+     * corrected, such an update is done. Any other one waits.
+     */
+    default boolean onlyRemoves(JsonNode accepted, JsonNode wanted) {
+        return Holding.isPartOf(wanted, accepted);
+    }
+
     /** As {@link dev.trimtab.adapter.kit.Observer#revocations}, for one system and the objects that the configuration asks of it. Only reads. */
     default List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
             throws BackendException {

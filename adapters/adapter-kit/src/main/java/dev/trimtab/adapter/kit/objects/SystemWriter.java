@@ -119,7 +119,7 @@ record SystemWriter(
                 : new BackendUnavailableException(reason);
     }
 
-    /** Sends the rest of a change whose refusal names its nodes, and rolls any other back. Returns the refusal that stands, or how far the rest is. */
+    /** Sends the rest of a change whose refusal names its nodes, and rolls any other back. Returns the refusal that stands, or why the rest has not arrived. */
     BackendException afterRefusal(TargetId target, Goal goal, BackendRefusedException first) {
         Map<Path, String> refused = new HashMap<>();
         BackendRefusedException last = first;
@@ -133,10 +133,7 @@ record SystemWriter(
             } catch (BackendRefusedException e) {
                 last = e;
             } catch (BackendException e) {
-                if (isUnfinished(e)) {
-                    return e;
-                }
-                break;
+                return e;
             }
         }
         takeBack(target);

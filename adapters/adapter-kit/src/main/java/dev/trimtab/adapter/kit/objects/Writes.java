@@ -66,7 +66,7 @@ final class Writes implements AutoCloseable {
     void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
         fence.check();
         if (batch == null) {
-            client.release(key, original);
+            remove(key, () -> client.release(key, original));
         } else {
             deletes.add(key);
             batch.release(key, original);
@@ -76,10 +76,24 @@ final class Writes implements AutoCloseable {
     void delete(ObjectKey key) throws BackendException {
         fence.check();
         if (batch == null) {
-            client.delete(key);
+            remove(key, () -> client.delete(key));
         } else {
             deletes.add(key);
             batch.delete(key);
+        }
+    }
+
+    private interface Request {
+        void send() throws BackendException;
+    }
+
+    /** A request without an answer may have been carried out, so an object that is wanted again has to be sent again. */
+    private void remove(ObjectKey key, Request request) throws BackendException {
+        try {
+            request.send();
+        } catch (BackendUnavailableException | RuntimeException e) {
+            ledger.doubt(key);
+            throw e;
         }
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What becomes of objects that were there before the adapter. The system has the record {@code theirs} at first. */
 class ProvenanceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final LoadedModel MODEL = AdapterModel.load(new ModelDescription(
+    static final LoadedModel MODEL = AdapterModel.load(new ModelDescription(
             new ModelId("hosts", "1.0.0"),
             "Hosts",
             new YangResources(ProvenanceTest.class.getClassLoader())
