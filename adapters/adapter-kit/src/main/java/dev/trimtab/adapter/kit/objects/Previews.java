@@ -190,7 +190,9 @@ final class Previews {
         try {
             Map<ObjectKey, JsonNode> held = some.isEmpty() ? Map.of() : read.of(some);
             return some.stream()
-                            .filter(object -> held.containsKey(object.key()) || ledger.knows(object.key()))
+                            .filter(object -> held.containsKey(object.key())
+                                    || ledger.settledBody(object.key()).isPresent()
+                                    || ledger.accepted(object.key()).isPresent())
                             .flatMap(object -> comparison.of(object, held.get(object.key())).stream())
                             .map(one ->
                                     prefix + Objects.requireNonNull(one.found()).asText() + "\n")
@@ -224,7 +226,7 @@ final class Previews {
         moves.to().values().forEach(missing::remove);
         List<WantedObject> added = puts.stream()
                 .filter(object -> missing.contains(object.key())
-                        && !ledger.knows(object.key())
+                        && (!ledger.knows(object.key()) || ledger.isGone(object.key()))
                         && !comparison.isBulk(object.key()))
                 .toList();
         String overwritten = compare("overwrites: it has ", added, some -> {

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>There is no dead end, and a record that is gone holds up nothing else.
  * </ol>
  *
- * <p>A preview cannot name an edit that is made after it, so rule 4 does not cover an edit of a record whose change is under way.
+ * <p>A preview cannot name an edit that is made after it, so rule 4 does not cover an edit of a record whose change or correction is under way.
+ * Nor does it cover a record that appears after a write of it got no answer and it was deleted: for five minutes the kit takes that for
+ * its own late request, and deletes it.
  */
 final class Judge {
     private static final List<String> NAMES = List.of("a", "b");
@@ -43,6 +45,9 @@ final class Judge {
 
     /** The records that were written since the last applied transaction, or may have been. */
     private final Set<String> unsettled = new TreeSet<>();
+
+    /** The records for which a write got no answer. */
+    private final Set<String> unanswered = new TreeSet<>();
 
     private @Nullable Undoable undoable;
     private @Nullable Map<String, String> drift;
@@ -74,7 +79,11 @@ final class Judge {
         Set<String> written = different(system, now);
         switch (told) {
             case Told.ColleagueWrote(String name) -> {
-                theirs.add(name);
+                if (now.containsKey(name) && now.get(name).equals(applied.get(name))) {
+                    theirs.remove(name);
+                } else {
+                    theirs.add(name);
+                }
                 undoable = null;
             }
             case Told.Committed committed -> {
@@ -94,6 +103,9 @@ final class Judge {
             case Told.Checked(String audit) -> {
                 written.forEach(name -> checkWrite(name, now.get(name), corrects, audit));
                 undoable = written.isEmpty() ? undoable : null;
+                if (corrects) {
+                    different(applied, now).stream().filter(applied::containsKey).forEach(unsettled::add);
+                }
             }
             case Told.Answered answer -> {
                 written.forEach(name -> checkWrite(name, now.get(name), isCorrecting, String.valueOf(drift)));
@@ -135,6 +147,9 @@ final class Judge {
 
     /** @param listed the drift that a correction names */
     private void checkWrite(String name, @Nullable Integer value, boolean isCorrection, String listed) {
+        if (value == null && unanswered.contains(name) && !applied.containsKey(name)) {
+            return;
+        }
         Integer old = system.get(name);
         List<Waiting> causes =
                 waiting.stream().filter(one -> one.edited().contains(name)).toList();
@@ -210,6 +225,9 @@ final class Judge {
         } else {
             checkHindered(answer, last.keySet(), goal, now);
             unsettled.addAll(last.keySet());
+            if (answer.message().contains("the answer is lost")) {
+                unanswered.addAll(different(system, now));
+            }
             unsettled.addAll(isCorrecting ? NAMES : List.of());
         }
         isCorrecting &= answer.result() == Told.Result.PENDING;
