@@ -9,23 +9,26 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.Inspection.Difference;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.records.BackendContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Makes edits of the differences that an adapter has found at its systems. */
 public final class ReportedDrift {
     private ReportedDrift() {}
 
-    public static Observed.Compared of(BackendContext context, TargetSnapshot given, List<Difference> differences) {
+    public static Observed.Compared of(BackendContext context, TargetSnapshot given, Systems.Findings findings) {
         List<Edit> edits = new ArrayList<>();
         List<Edit> unfit = new ArrayList<>();
         long lost = 0;
-        for (Difference difference : differences) {
+        for (Difference difference : findings.differences()) {
             Instance at = PathResolver.resolve(given.model(), difference.path());
             Optional<NormalizedNode> ours = given.read(at.id());
             String found = difference.found().isEmpty() ? null : difference.found();
@@ -41,7 +44,18 @@ public final class ReportedDrift {
         }
         edits.removeIf(context::isEnvironment);
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
-        return Observed.Compared.of(edits, unfit, List.of(), hasLostMost);
+        return new Observed.Compared(
+                edits,
+                unfit,
+                Set.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                hasLostMost,
+                List.of(),
+                findings.unknown().isEmpty(), false, findings.unknown().isEmpty() ? "" : "a system could not be compared: " + findings.unknown());
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {
