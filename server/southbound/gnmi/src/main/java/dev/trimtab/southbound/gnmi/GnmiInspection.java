@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.codec.SetExtension;
-import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
