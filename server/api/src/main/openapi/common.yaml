@@ -51,6 +51,7 @@ x-parts:
     - {$ref: '#/components/parameters/idempotency-key'}
     - {$ref: '#/components/parameters/prefer'}
     - {$ref: '#/components/parameters/undo-if-refused'}
+    - {$ref: '#/components/parameters/no-overwrite'}
     - {$ref: '#/components/parameters/confirm-within'}
     - {$ref: '#/components/parameters/propose'}
   tried-out: &tried-out

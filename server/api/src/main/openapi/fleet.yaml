@@ -93,6 +93,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
       requestBody: &device-file

@@ -154,6 +154,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - name: force
@@ -293,6 +294,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
       responses:
         <<: *change
@@ -410,6 +412,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
       responses:
         <<: *change

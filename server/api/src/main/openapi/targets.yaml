@@ -42,6 +42,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
       requestBody:
@@ -127,23 +128,20 @@ paths:
       x-cacheable: true
       tags: [targets]
       summary: Correct drift by resending the configuration
-      description: This also ends a hold after a restore.
+      description: This also ends a hold.
       parameters:
         - &free-values {name: free-values, in: query, description: Lets pools allocate the values again that were found on the backend after a restore., schema: {type: boolean}}
         - &access {name: access, in: query, description: 'Needed at a backend that a restore holds, if the drift has `revoked`. With withhold, a transaction first takes that access away in the configuration too.', schema: {type: string, enum: [restore, withhold]}}
+        - &correction-plan {name: dry-run, in: query, description: Reads the backends and answers with the plan; nothing is changed., schema: {type: boolean, default: false}}
+        - &corrected-backend {name: backend, in: query, description: Corrects only this backend; by default all., schema: {type: string, maxLength: 63}}
+        - &delete-most {name: delete-most, in: query, description: 'Allows a correction that deletes most of the values of an exclusive device. Without it, such a correction is refused.', schema: {type: boolean, default: false}}
       responses:
         <<: *read-one
         '202':
-          description: The backend gets the configuration as soon as it is connected.
+          description: 'The backend gets the configuration as soon as it is connected. With dry-run, the answer is the plan.'
           content:
             application/json:
-              schema:
-                title: Correction
-                type: object
-                required: [target]
-                properties:
-                  target: {type: string}
-                  withheld: {type: array, items: {type: string}, description: 'The SIM cards, accounts and keys whose access was withheld.'}
+              schema: {$ref: '#/components/schemas/Correction'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/targets/{target}/drift/adopt:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -215,6 +213,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
         - *import-backend
@@ -268,7 +267,7 @@ paths:
       tags: [targets]
       summary: Correct the drift of the targets that a selector matches
       description: &by-pages Each request handles one page of targets. The first page is refused unless you may change every selected target completely.
-      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values, *access]
+      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values, *access, *correction-plan, *corrected-backend, *delete-most]
       responses: *backend-outcomes
   /api/v1/drift/adopt:
     post:
@@ -471,6 +470,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/no-overwrite'}
         - {$ref: '#/components/parameters/confirm-within'}
         - {$ref: '#/components/parameters/propose'}
       requestBody:
@@ -886,6 +886,27 @@ components:
               known: {type: boolean, description: Whether it could be compared.}
               differences: {type: integer, description: How many of the `edits` are about it.}
               reason: {type: string, description: 'Why it, or a part of it, could not be compared.'}
+    Correction:
+      type: object
+      required: [target]
+      properties:
+        target: {type: string}
+        withheld: {type: array, items: {type: string}, description: 'The SIM cards, accounts and keys whose access was withheld.'}
+        holds:
+          type: array
+          description: The backends that were held when the request came.
+          items:
+            title: BackendHold
+            type: object
+            required: [backend, since, ends]
+            properties:
+              backend: {type: string}
+              since: {type: string, description: 'For people: the event that began the hold.'}
+              ends: {type: boolean, description: 'Whether the correction ends the hold. If not, it skips the backend.'}
+        drift: {$ref: '#/components/schemas/Drift'}
+        effects: {type: array, description: 'Of a dry run: the destructive effects of the changes that wait for an adapter.', items: {$ref: '#/components/schemas/ApiEffect'}}
+        deletes-most: {type: boolean, description: 'Of a dry run: whether it deletes most of the values of a backend.'}
+        refusal: {type: string, description: 'Of a dry run: why the same request would be refused.'}
     BackendOutcomes:
       type: object
       required: [targets, total]
@@ -902,6 +923,7 @@ components:
               message: {type: string, description: 'Why it failed, which approval it waits for, or what was left out.'}
               transaction: {type: integer, format: int64}
               drift: {$ref: '#/components/schemas/Drift'}
+              correction: {$ref: '#/components/schemas/Correction'}
               edits: {type: array, description: 'Of a dry run: the first 1,000 edits of the configuration.', items: {$ref: '#/components/schemas/ApiEdit'}}
         total: {type: integer, description: The number of targets on all pages.}
         next: {type: string, description: 'The `after` of the next page; absent on the last one.'}

@@ -23,6 +23,7 @@ final class Operations {
             "idempotency-key",
             "prefer",
             "undo-if-refused",
+            "no-overwrite",
             "if-none-match",
             "confirm-within",
             "propose");

@@ -29,6 +29,7 @@ import dev.trimtab.cli.local.LocalCommands;
 import dev.trimtab.cli.model.ModelCommands;
 import dev.trimtab.cli.request.RequestCommands;
 import dev.trimtab.cli.target.AuthorityCommand;
+import dev.trimtab.cli.target.DriftCommand;
 import dev.trimtab.cli.target.ImportCommand;
 import dev.trimtab.cli.target.TargetCommands;
 import dev.trimtab.cli.workflow.WorkflowCommands;
@@ -65,7 +66,7 @@ final class Catalog {
             Job.REVIEW.declare(6, "requests", RequestCommands::requests).noun("request"),
             Job.REVIEW.declare(7, "approvals", RequestCommands::approvals).noun("approval"),
             Job.CONNECT.command(1, "import", ImportCommand::new),
-            Job.CONNECT.declare(2, "drift", TargetCommands::drift),
+            Job.CONNECT.declare(2, "drift", DriftCommand::drift),
             Job.CONNECT.declare(3, "accounting", TargetCommands::accounting),
             Job.CONNECT
                     .declare(4, "credentials", CredentialsCommands::credentials)

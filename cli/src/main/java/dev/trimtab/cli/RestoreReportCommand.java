@@ -2,7 +2,7 @@ package dev.trimtab.cli;
 
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.grammar.Declaration;
-import dev.trimtab.cli.target.TargetCommands;
+import dev.trimtab.cli.target.DriftCommand;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -72,7 +72,7 @@ final class RestoreReportCommand {
             lines.addAll(
                     drift == null
                             ? Lines.of("see 'trimtab drift {}'", one.target())
-                            : TargetCommands.differences(drift, one.target()));
+                            : DriftCommand.differences(drift, one.target()));
         }
         lines.add("")
                 .add(

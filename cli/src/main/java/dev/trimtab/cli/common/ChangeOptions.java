@@ -27,6 +27,10 @@ public final class ChangeOptions extends Arguments {
     private final Supplier<Boolean> undoIfRefused =
             flag("--undo-if-refused", "waits, and undoes the change on all targets if a backend refuses it");
 
+    private final Supplier<Boolean> noOverwrite = flag(
+            "--no-overwrite",
+            "refuses the change if it would overwrite a value that somebody else has set at a backend, or if that is not known");
+
     private final Supplier<Long> confirmSeconds = seconds(
             "--confirm-within TIME",
             "undoes the change unless 'pending confirm' follows within this time, such as 90s or 10m");
@@ -42,7 +46,16 @@ public final class ChangeOptions extends Arguments {
             flag("--propose", "commits nothing; the change waits for another person to commit it; see 'requests'");
 
     private final Supplier<Boolean> yes =
-            flag("-y, --yes", "does not ask for confirmation, even for an effect that an undo cannot repair");
+            flag("-y, --yes", "does not ask for confirmation, even before it overwrites somebody's value or has an effect that an undo cannot repair");
+
+    /** The dry run that comes before a question. */
+    ApiRequest forPlan(ApiRequest request) {
+        return guarded(request).query("dry-run", "true");
+    }
+
+    private ApiRequest guarded(ApiRequest request) {
+        return noOverwrite.get() ? request.query("no-overwrite", "true") : request;
+    }
 
     boolean yes() {
         return yes.get();
@@ -81,7 +94,7 @@ public final class ChangeOptions extends Arguments {
             throw new WrongInputException(
                     "--propose cannot be used with --wait, --undo-if-refused or --confirm-within; whoever commits the proposal can give those");
         }
-        ApiRequest request = proposes.get() ? given.query("propose", "true") : given;
+        ApiRequest request = guarded(proposes.get() ? given.query("propose", "true") : given);
         if (dryRun.get()) {
             return commented(request).query("dry-run", "true");
         }

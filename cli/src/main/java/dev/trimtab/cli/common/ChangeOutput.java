@@ -9,7 +9,6 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.common.ApiChangeDto;
-import dev.trimtab.contract.common.ApiEffectDto;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
@@ -47,7 +46,14 @@ public final class ChangeOutput extends Arguments {
     /** Prints what a change would lead to, and gives the exit code. */
     int printPlan(JsonNode plan) {
         output.print(plan, () -> printer.wouldChange(ApiChangeDto.of(plan)));
-        return ExitCode.OK;
+        return exitCodeOfPlan(plan);
+    }
+
+    private static int exitCodeOfPlan(JsonNode plan) {
+        boolean isRefused = plan.path("previews")
+                .valueStream()
+                .anyMatch(preview -> preview.path("outcome").asText().equals("refused"));
+        return isRefused ? ExitCode.REFUSED : ExitCode.OK;
     }
 
     /** Prints a sentence in the place of a difference that nobody would read, and gives the exit code. */
@@ -56,12 +62,12 @@ public final class ChangeOutput extends Arguments {
         return ExitCode.OK;
     }
 
-    /** Makes a change and gives the exit code. A person at a terminal is asked first if it destroys something. */
+    /** Makes a change and gives the exit code. A person at a terminal is asked first if it overwrites or destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
         if (terminal.isInteractive() && forPeople() && !options.dryRun() && !options.yes()) {
-            List<String> effects = printer.effects(effects(api, request));
-            effects.forEach(terminal.out()::println);
-            if (!effects.isEmpty() && !agrees()) {
+            List<String> harm = harm(api, request, options);
+            harm.forEach(terminal.out()::println);
+            if (!harm.isEmpty() && !agrees()) {
                 return ExitCode.REFUSED;
             }
         }
@@ -69,10 +75,9 @@ public final class ChangeOutput extends Arguments {
     }
 
     /** What is wrong with the request is for the real one to say: that may repeat an earlier one, or ask for an approval. */
-    private static List<ApiEffectDto> effects(ApiClient api, ApiRequest request) {
+    private List<String> harm(ApiClient api, ApiRequest request, ChangeOptions options) {
         try {
-            return ApiChangeDto.of(api.send(request.query("dry-run", "true")).body())
-                    .effectsOrEmpty();
+            return printer.harm(ApiChangeDto.of(api.send(options.forPlan(request)).body()));
         } catch (RefusedException e) {
             if (e.problem().status() >= 500 || e.problem().status() == 429) {
                 throw e;
@@ -112,7 +117,7 @@ public final class ChangeOutput extends Arguments {
                 .path("targets")
                 .valueStream()
                 .anyMatch(target -> target.path("status").asText().equals("differs"));
-        return differs ? ExitCode.DIFFERENT : ExitCode.OK;
+        return differs ? ExitCode.DIFFERENT : exitCodeOfPlan(answer.body());
     }
 
     /** Prints the first warnings of an answer. */

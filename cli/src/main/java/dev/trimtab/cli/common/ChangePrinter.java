@@ -6,6 +6,7 @@ import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.contract.common.ApiIneffectiveDto;
+import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,6 +45,17 @@ public final class ChangePrinter {
                         ChangeText.objections(change.objectionsOrEmpty()),
                         ChangeText.notInEffect(change.notInEffectOrEmpty()),
                         ChangeText.effects(change.effectsOrEmpty()))
+                .flatMap(List::stream)
+                .map(this::coloured)
+                .toList();
+    }
+
+    /** The values of others that a change overwrites, and what it destroys; no line if there is neither. */
+    List<String> harm(ApiChangeDto change) {
+        List<ApiPreviewDto> overwriting = change.previewsOrEmpty().stream()
+                .filter(preview -> !preview.conflictsOrEmpty().isEmpty())
+                .toList();
+        return Stream.of(ChangeText.previews(overwriting), ChangeText.effects(change.effectsOrEmpty()))
                 .flatMap(List::stream)
                 .map(this::coloured)
                 .toList();

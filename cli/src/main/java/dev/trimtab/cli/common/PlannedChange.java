@@ -81,7 +81,7 @@ public final class PlannedChange extends Arguments {
         return terminal.isInteractive() && output.forPeople() && !options.yes() && !options.dryRun();
     }
 
-    /** Makes a change that was planned and looked at before, and asks again only before a destructive effect. */
+    /** Makes a change that was planned and looked at before, and asks again only before it overwrites or destroys something. */
     public int send(ApiClient api, ApiRequest planned) throws IOException {
         return output.make(api, planned, options);
     }
@@ -92,7 +92,7 @@ public final class PlannedChange extends Arguments {
             throw new WrongInputException(
                     "with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
         }
-        Answer dryRun = api.send(request.query("dry-run", "true"));
+        Answer dryRun = api.send(options.forPlan(request));
         JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
         ChangeOutput.warn(terminal, dryRun);

@@ -104,7 +104,7 @@ public final class WriteCommands {
         var pool = allocate.optionOf(
                 "--pool POOL", "a part of the leaf's pool: a prefix, or a range such as 800..899", String.class);
         var length = allocate.optionOf("--length BITS", "the length of the prefix to allocate", Integer.class);
-        allocate.changesWithoutAsking(_ -> {
+        allocate.changes(_ -> {
             ObjectNode wanted = Json.object();
             pool.get().ifPresent(part -> wanted.put("pool", part));
             length.get().ifPresent(bits -> wanted.put("length", bits));

@@ -14,6 +14,8 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.contract.targets.BackendOutcomeDto;
 import dev.trimtab.contract.targets.BackendOutcomesDto;
+import dev.trimtab.contract.targets.CorrectionDto;
+import dev.trimtab.contract.targets.DriftDto;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,6 +32,15 @@ record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions wav
 
     /** Returns the exit code. If a page fails, the outcomes of the earlier ones are still printed. */
     int run(ApiClient api, Call<?, BackendOutcomesDto> call) {
+        return run(api, call, waves.size() != null);
+    }
+
+    /** The same for the plan of a correction, which shows all waves. */
+    int plan(ApiClient api, Call<?, BackendOutcomesDto> call) {
+        return run(api, call, false);
+    }
+
+    private int run(ApiClient api, Call<?, BackendOutcomesDto> call, boolean stopsAtFailure) {
         ObjectNode all = Json.object();
         ArrayNode targets = all.putArray("targets");
         List<BackendOutcomeDto> outcomes = new ArrayList<>();
@@ -45,7 +56,7 @@ record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions wav
                 outcomes.addAll(page.targets());
                 all.put("total", page.total());
                 next = page.nextOr("");
-                if (!next.isEmpty() && waves.size() != null && hasFailure(page)) {
+                if (!next.isEmpty() && stopsAtFailure && hasFailure(page)) {
                     all.put("next", next);
                     report("stopped after a wave with a failure; continue with --after " + next);
                     break;
@@ -66,8 +77,15 @@ record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions wav
                 : words.contains("unknown") ? ExitCode.NO_VERDICT : ExitCode.OK;
     }
 
+    /** A held backend that a correction skips does not stop the waves. */
     private static boolean hasFailure(BackendOutcomesDto page) {
-        return page.targets().stream().anyMatch(one -> one.outcome().matches("failed|unknown"));
+        return page.targets().stream()
+                .anyMatch(one -> one.outcome().matches("failed|unknown") && one.correction() == null);
+    }
+
+    private static Stream<DriftDto> drift(BackendOutcomeDto outcome) {
+        CorrectionDto plan = outcome.correction();
+        return Stream.ofNullable(plan == null ? outcome.drift() : plan.drift());
     }
 
     private void report(String progress) {
@@ -88,17 +106,21 @@ record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions wav
                             differences,
                             List.of(edit.path(), Plain.of(edit.after()), Plain.of(edit.before())),
                             one.target()));
-            Stream.ofNullable(one.drift())
+            drift(one)
                     .flatMap(drift -> drift.edits().stream())
                     .forEach(edit -> add(
                             differences,
-                            List.of(edit.path(), Plain.of(edit.before()), Plain.of(edit.after())),
+                            List.of(edit.path(), Plain.of(edit.before()), DriftCommand.intended(edit)),
                             one.target()));
         }
         var lines = new Lines();
-        outcomes.forEach(one -> Stream.ofNullable(one.drift())
+        outcomes.forEach(one -> drift(one)
                 .flatMap(drift -> drift.revokedOrEmpty().stream())
                 .forEach(path -> lines.add("a correction would give access again: {} {}", one.target(), path)));
+        outcomes.stream()
+                .flatMap(one -> Stream.ofNullable(one.correction()))
+                .filter(plan -> plan.drift() != null)
+                .forEach(plan -> lines.addAll(DriftCommand.effects(plan)));
         if (!differences.isEmpty()) {
             lines.addAll(table(differences, "path", "backend has", "intended", "targets"))
                     .add("");

@@ -2,19 +2,14 @@ package dev.trimtab.cli.target;
 
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.TargetList;
-import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
-import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
-import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.targets.AccountingDto;
-import dev.trimtab.contract.targets.BackendOutcomesDto;
-import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.contract.targets.RemarkDto;
 import dev.trimtab.contract.targets.TargetDto;
 import dev.trimtab.contract.targets.TargetListDto;
@@ -26,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
-/** {@code targets}, {@code accounting}, {@code drift} and {@code migrate}. */
+/** {@code targets}, {@code accounting} and {@code migrate}. */
 public final class TargetCommands {
     private TargetCommands() {}
 
@@ -113,133 +108,6 @@ public final class TargetCommands {
         remarks.forEach(one ->
                 table.row(one.path(), one.status(), one.reason() + Plain.part(" Enforced: {}.", one.enforced())));
         return remarks.isEmpty() ? List.of("the adapter sends everything that needs sending") : table.lines();
-    }
-
-    public static void drift(Declaration drift) {
-        drift.describe(
-                "Shows where a target's backend differs from the configuration. It can also correct or adopt this drift.");
-        var target = drift.optionalArgument("TARGET", "the target's name", "");
-        var selector = drift.options(new SelectorOption());
-        var waves = drift.options(new WaveOptions());
-        var way = drift.oneOf(
-                "--correct",
-                "sends the configuration to the backend again, and ends a hold after a restore",
-                "--adopt",
-                "changes the configuration to match the backend");
-        var dryRun = drift.flag("--dry-run", "with --adopt: only shows what would change");
-        var frees = drift.flag(
-                "--free-values",
-                "with --correct: lets pools allocate the values again that were found on the backend after a restore");
-        var access = drift.oneOf(
-                "--withhold-access",
-                "with --correct: first takes over what the backend has revoked, such as SIM cards, accounts, passwords and SSH keys",
-                "--restore-access",
-                "with --correct after a restore: gives them access again");
-        drift.flag("-y, --yes", "accepted as for other changes; this command never asks");
-        var approval = drift.options(new ApprovalOption());
-        drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'requests'");
-
-        OutputOptions output = drift.output();
-        drift.runs(api -> {
-            String name = target.get();
-            selector.requireThisOr(name);
-            waves.check(selector);
-            if (approval.isGiven() && !way.get().equals("--adopt")) {
-                throw new WrongInputException("--request-approval needs --adopt");
-            }
-            if (dryRun.get() && !way.get().equals("--adopt")) {
-                throw new WrongInputException("--dry-run needs --adopt");
-            }
-            String trying = dryRun.get() ? "true" : "";
-            if (frees.get() && !way.get().equals("--correct")) {
-                throw new WrongInputException("--free-values needs --correct");
-            }
-            if (!access.get().isEmpty() && !way.get().equals("--correct")) {
-                throw new WrongInputException(access.get() + " needs --correct");
-            }
-            String deciding = access.get().replaceAll("^--|-access$", "");
-            String freeing = frees.get() ? "true" : "";
-            if (selector.isGiven()) {
-                Call<Void, BackendOutcomesDto> call = switch (way.get()) {
-                    case "--adopt" ->
-                        approval.addTo(Call.of(TargetsApi.ADOPT_SELECTED).filter("dry-run", trying));
-                    case "--correct" ->
-                        Call.of(TargetsApi.CORRECT_SELECTED)
-                                .filter("free-values", freeing)
-                                .filter("access", deciding);
-                    default -> Call.of(TargetsApi.COMPARE_SELECTED);
-                };
-                return new SelectedBackends(drift.terminal(), output, waves).run(api, selector.addTo(call));
-            }
-            if (way.get().equals("--adopt")) {
-                output.print(
-                                api,
-                                approval.addTo(
-                                        Call.of(TargetsApi.ADOPT_DRIFT, name).filter("dry-run", trying)),
-                                dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed)
-                        .warningsOrEmpty()
-                        .forEach(warning -> drift.terminal().warn(Plain.of(warning)));
-            } else if (way.get().equals("--correct")) {
-                output.print(
-                        api,
-                        Call.of(TargetsApi.CORRECT_DRIFT, name)
-                                .filter("free-values", freeing)
-                                .filter("access", deciding),
-                        answer -> new Lines()
-                                .addEach("access is withheld: {}", answer.withheldOrEmpty())
-                                .add("the backend of {} gets the configuration again", name)
-                                .toList());
-            } else {
-                DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
-                return found.known()
-                                && (found.unknownOrEmpty().isEmpty()
-                                        || !found.edits().isEmpty())
-                        ? ExitCode.OK
-                        : ExitCode.NO_VERDICT;
-            }
-            return ExitCode.OK;
-        });
-    }
-
-    public static List<String> differences(DriftDto drift, String target) {
-        var lines = new Lines().addEach("a correction would give access again: {}", drift.revokedOrEmpty());
-        drift.backendsOrEmpty().stream()
-                .filter(one -> !one.known())
-                .forEach(one -> lines.add("backend {} is not compared: {}", one.name(), one.reasonOr("see its state")));
-
-        if (!drift.known()) {
-            return lines.add("drift is not known now; see 'targets {}'", target).toList();
-        }
-        if (!drift.additionsOrEmpty().isEmpty()) {
-            var added = new Table("added by others (not counted as drift)", "backend has");
-            drift.additionsOrEmpty().forEach(edit -> added.row(edit.path(), edit.before()));
-            lines.addAll(added.lines()).add("");
-        }
-        drift.unknownOrEmpty().forEach(path -> lines.add("not shown by the device, or not readable: {}", path));
-        drift.backendsOrEmpty().stream()
-                .filter(one -> one.known() && one.reason() != null)
-                .forEach(one -> lines.add("{}", one.reason()));
-        if (drift.edits().isEmpty()) {
-            return lines.add(
-                            "compared at {}: no difference{}",
-                            drift.checked(),
-                            drift.unknownOrEmpty().isEmpty() ? "" : " in the rest")
-                    .toList();
-        }
-        if (drift.backendsOrEmpty().size() > 1) {
-            var table = new Table("backend", "path", "backend has", "intended");
-            var names = drift.backendsOrEmpty().stream()
-                    .flatMap(one -> Stream.generate(one::name).limit(one.differences()))
-                    .iterator();
-            drift.edits().forEach(edit -> table.row(names.next(), edit.path(), edit.before(), edit.after()));
-            lines.addAll(table.lines());
-        } else {
-            var table = new Table("path", "backend has", "intended");
-            drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
-            lines.addAll(table.lines());
-        }
-        return lines.add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
-                .toList();
     }
 
     public static void migrate(Declaration migrate) {

@@ -6,13 +6,15 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Outcomes;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -23,6 +25,8 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -33,8 +37,8 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
-import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
+import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.drift.PeriodicImport;
@@ -48,8 +52,9 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReadings;
+import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Read;
-import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.reconcile.Reconciler;
@@ -57,11 +62,13 @@ import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.Accounting;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.TargetState;
@@ -70,7 +77,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -78,7 +84,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
-final class BackendController implements Controller {
+public final class BackendController implements Controller {
     private static final Duration START_POLL = Duration.ofMillis(10);
 
     private final BackendId id;
@@ -108,6 +114,7 @@ final class BackendController implements Controller {
             Overwritten overwritten,
             Corrections corrections,
             Results results,
+            Outcomes outcomes,
             Releases releases,
             RevisionMarks marks,
 
@@ -176,36 +183,27 @@ final class BackendController implements Controller {
         turn.hurry();
     }
 
-    String progress() {
-        return report.progress();
+    StateReport report() {
+        return report;
     }
 
-    boolean hasRefused() {
-        return report.hasRefused();
+    Accounting accounting() {
+        return accounting;
     }
 
-    boolean hasDrifted() {
-        return report.differs();
+    Hold hold() {
+        return hold;
     }
 
-    boolean isHeld() {
-        return hold.isOn();
+    boolean isHeldAfterRestore() {
+        return shared.holds().has(id);
     }
 
-    boolean onlyReleases(Lineage change) {
-        Session running = session;
-        return running != null && running.drivers().onlyReleases(change);
-    }
-
-    /** Blocks; see {@link Drivers#revocations}. */
-    Optional<List<Revocation>> revocations(TargetSnapshot configuration) {
-        return Optional.ofNullable(session).flatMap(running -> running.drivers().revocations(configuration));
-    }
-
-    /** Blocks. */
-    boolean answers(TargetSnapshot configuration) {
-        Session running = session;
-        return running != null && running.drivers().answers(configuration);
+    /** Its answer to the transaction that has led to a configuration. */
+    Optional<TargetResult> result(TargetSnapshot of) {
+        return shared.outcomes()
+                .ofBackends(of.transaction(), id.target(), of.revision())
+                .getOrDefault(id.name(), Optional.empty());
     }
 
     /** May block. */
@@ -220,22 +218,13 @@ final class BackendController implements Controller {
         }
     }
 
-    boolean isConnected() {
-        return report.isConnected();
-    }
-
-    Optional<List<Remark>> notInEffect() {
-        return accounting.notInEffect();
-    }
-
-    Optional<List<Remark>> remarks() {
-        return accounting.all();
-    }
-
     /** Blocks. */
     List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
         if (connection.isObserved()) {
             return List.of();
+        }
+        if (!change.model().equals(present.model().id())) {
+            return change.migrated().filter(_ -> isDevice()).map(this::preview).orElse(List.of());
         }
         try {
             return hold.isOn()
@@ -244,6 +233,43 @@ final class BackendController implements Controller {
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return List.of(BackendPreview.unknown(id, String.valueOf(e.getMessage())));
         }
+    }
+
+    private List<BackendPreview> preview(Migrated migration) {
+        String text = "";
+        if (migration.notes().stream().anyMatch(note -> note.kind() == MigrationNote.Kind.LOST)) {
+            text = connection.netconf() == null
+                    ? "! the device loses the values that the new model lacks\n"
+                    : "= the values that the new model lacks stay on the device\n";
+        }
+        if (ManagementPolicy.of(connection).deletesAdditions()) {
+            text += "! the device is held afterwards if the new model shows nodes that a correction would delete\n";
+        }
+        return text.isEmpty()
+                ? List.of()
+                : List.of(new BackendPreview(id.name(), "", BackendPreview.Outcome.CHANGE, text));
+    }
+
+    /** Compares the backend with a configuration, which it may not have got. Blocks. */
+    Observed observe(TargetSnapshot present) {
+        return hold.isComparable()
+                ? Observed.of(() -> running().drivers().get().observe(present, hold.isOn()))
+                : new Observed.Unknown(Cause.UNRESTORED, "the target is not restored");
+    }
+
+    /** Blocks. */
+    CorrectionPlan correctionPlan(TargetSnapshot present) {
+        Cause held = hold.reason().map(Hold.Reason::cause).orElse(null);
+        return CorrectionPlan.of(id.name(), observe(present), shared.clock().instant(), held);
+    }
+
+    /** From now on, a value of the device is drift where the import has found the default in use. */
+    void noteImport(TargetSnapshot after, List<Path> paths) {
+        List<Path> places =
+                ImportPlan.places(after, paths).stream().map(Instance::path).toList();
+        new BackendRecords(shared.store(), id)
+                .imports()
+                .add(after.revision(), places.isEmpty() ? List.of(Path.ROOT) : places);
     }
 
     DeviceConfiguration discover(TargetSnapshot present) {
@@ -260,11 +286,8 @@ final class BackendController implements Controller {
                 + (connection.isObserved() ? "the last import" : "what Trimtab manages") + ", and "
                 + (running == null || running.backend().session() == 0
                         ? DeviceReadings.NOT_CONNECTED
-                        : "the device may have more; ask the devices (--devices)"));
-    }
-
-    Set<Path> notImported() {
-        return watch().map(DriftWatch::notImported).orElse(Set.of());
+                        : (report.differs() ? "the device has other values, perhaps in place of defaults" : "the device may have more")
+                                + "; ask the devices (--devices)"));
     }
 
     AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
@@ -316,6 +339,11 @@ final class BackendController implements Controller {
         return mayOffer(Backend.Features::hasEffects);
     }
 
+    /** Does not block. */
+    boolean isDevice() {
+        return connection.adapter() == null && !mayBeAdapter();
+    }
+
     /** False if it is known to drive a device. Does not block. */
     boolean mayBeAdapter() {
         Session running = session;
@@ -362,13 +390,23 @@ final class BackendController implements Controller {
     }
 
     /** Empty until it runs. */
+    Optional<Drivers> drivers() {
+        return Optional.ofNullable(session).map(Session::drivers);
+    }
+
+    /** The configuration that it has confirmed last; empty until it runs. */
+    Optional<TargetSnapshot> confirmed() {
+        return Optional.ofNullable(session).flatMap(running -> running.sent().confirmed());
+    }
+
+    /** Empty until it runs. */
     Optional<DriftWatch> watch() {
         return Optional.ofNullable(session).map(Session::watch);
     }
 
     /** Gives the backend its configuration again, also if it is held. */
-    void correct(Principal user, boolean freesValues) {
-        watch().ifPresentOrElse(drift -> drift.correct(user, false), () -> backlog.correct(user, false));
+    void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
+        watch().ifPresentOrElse(drift -> drift.correct(user, mayDeleteMost), () -> backlog.correct(user, mayDeleteMost));
         hold.correct(freesValues);
         backlog.signal();
     }

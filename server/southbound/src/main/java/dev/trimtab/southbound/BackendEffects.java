@@ -3,20 +3,30 @@ package dev.trimtab.southbound;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.EffectSource;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.EffectQuery;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.proxy.ProxyEffects;
+import dev.trimtab.southbound.records.ManagementPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks all adapters of a target what a change destroys or leaves without effect. One that cannot be asked is named as such. Thread-safe. */
@@ -49,7 +59,7 @@ final class BackendEffects implements EffectSource {
             return proxies.of(before, after);
         }
         return controllers.apply(before.target()).stream()
-                .filter(backend -> !backend.onlyReleases(lineage))
+                .filter(backend -> backend.drivers().filter(one -> one.onlyReleases(lineage)).isEmpty())
                 .flatMap(backend -> ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream())
                 .toList();
     }
@@ -62,10 +72,75 @@ final class BackendEffects implements EffectSource {
                 .toList();
     }
 
+    /** The effects of the changes that a backend has not confirmed yet. */
+    static List<DestructiveEffect> ofWaiting(BackendController backend, TargetSnapshot present) {
+        return backend.confirmed()
+                .filter(given -> given.model().equals(present.model()))
+                .map(given -> ask(backend, given, present, false, false))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<Overwrite> overwrites(TargetId target, Map<TargetId, TargetChange> changes) {
+        if (BackendPreviews.connects(changes, target)) {
+            return unknown("the same change sets the backend's settings; commit those first");
+        }
+        if (targets.backends(target).isEmpty() || !BackendPreviews.writes(changes, target)) {
+            return List.of();
+        }
+        TargetChange change = Objects.requireNonNull(changes.get(target));
+        TargetSnapshot present = targets.require(target).snapshot();
+        List<BackendController> all = controllers.apply(target);
+        if (change.migrated().isPresent() || all.isEmpty()) {
+            return unknown(all.isEmpty() ? "the backend is not connected yet" : "a migration is not compared");
+        }
+        return all.stream()
+                .filter(one -> !one.connection().isObserved() && !change.lineage().isImportAt(one.id().name()))
+                .flatMap(one -> overwrites(one, change, present).stream())
+                .toList();
+    }
+
+    private static List<Overwrite> overwrites(BackendController backend, TargetChange change, TargetSnapshot present) {
+        if (backend.hold().reason().isPresent()) {
+            return unknown("the backend is held");
+        }
+        if (change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(present.model(), edit))) {
+            return unknown("the change has secrets that a dry run does not show");
+        }
+        if (!backend.isDevice()) {
+            return driftInTheWay(backend, change, present);
+        }
+        if (ManagementPolicy.of(backend.connection()).writesUnread()) {
+            return unknown("the device is not read, since read-back is off");
+        }
+        return backend.previews(change, present).stream()
+                .flatMap(preview -> preview.outcome() == BackendPreview.Outcome.CHANGE
+                        ? preview.conflicts().stream().map(one -> new Overwrite(one.path(), BackendPreviews.values(one)))
+                        : unknown(preview.text()).stream())
+                .toList();
+    }
+
+    /** An adapter's preview has no conflicts, so its drift stands for them. */
+    private static List<Overwrite> driftInTheWay(BackendController adapter, TargetChange change, TargetSnapshot present) {
+        return switch (adapter.observe(adapter.confirmed().orElse(present))) {
+            case Observed.Unknown failed -> unknown(failed.reason());
+            case Observed.Compared found ->
+                Stream.concat(found.differences().map(Edit::path), found.unknown().stream())
+                        .filter(path -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), path)))
+                        .map(path -> new Overwrite(
+                                path, "the backend differs, or does not show it; see 'trimtab drift " + present.target() + "'"))
+                        .toList();
+        };
+    }
+
+    private static List<Overwrite> unknown(String reason) {
+        return List.of(new Overwrite(null, reason));
+    }
+
     @Override
     public boolean isHeld(TargetId target) {
         return !targets.backends(target).isEmpty()
-                && controllers.apply(target).stream().anyMatch(BackendController::isHeld);
+                && controllers.apply(target).stream().anyMatch(one -> one.hold().isOn());
     }
 
     @Override

@@ -7,25 +7,47 @@ import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
-import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.state.Accounting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The targets' backends, without access control. {@link BackendService} adds rights and transactions. */
 public interface Backends extends AnswerSource {
     @Override
     default AnswerSource.Data data(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
         return AnswerSource.Data.of(stored, "");
+    }
+
+    /** The controllers of a target's backends. */
+    default List<BackendController> of(TargetId target) {
+        return List.of();
+    }
+
+    /** One of them, which is named as for {@link #read}. Fails if there is no such backend. */
+    default Optional<BackendController> one(TargetId target, String backend) {
+        return Optional.empty();
+    }
+
+    /** Fails with {@code FailedPrecondition} unless the target has a backend. */
+    default void require(TargetId target) {
+        if (!drives(target)) {
+            throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
+        }
     }
 
     /** Whether its device is only read. */
@@ -39,22 +61,15 @@ public interface Backends extends AnswerSource {
     /** Whether there is a connection to each of its backends. */
     boolean reaches(TargetId target);
 
-    /** Whether the last comparison of one of its backends has found differences. */
-    default boolean hasDrifted(TargetId target) {
-        return false;
-    }
-
-    /** Whether one of its backends has refused the last Set, and is not being sent another. */
-    default boolean isRefusing(TargetId target) {
-        return false;
-    }
-
     /** Compares each of the target's backends with what it was given. Changes nothing. */
     List<Checked> drift(TargetId target);
 
     /** The results of the last comparisons. Does not block. */
     default List<Checked> lastDrift(TargetId target) {
-        return List.of();
+        return of(target).stream()
+                .flatMap(backend -> backend.watch().stream())
+                .map(DriftWatch::last)
+                .toList();
     }
 
     /** Whether each of the target's backends answers a read now. */
@@ -64,30 +79,19 @@ public interface Backends extends AnswerSource {
 
     /** Whether each of its backends is known to undo an unconfirmed commit by itself. */
     default boolean hasRollbackTimers(TargetId target) {
-        return false;
+        return !of(target).isEmpty() && of(target).stream().allMatch(BackendController::hasRollbackTimer);
     }
 
     /** Whether one of its backends is held after a restore. */
     default boolean isHeldAfterRestore(TargetId target) {
-        return false;
+        return of(target).stream().anyMatch(BackendController::isHeldAfterRestore);
     }
 
-    /** The access that a correction after a restore would give back, by the last comparisons. */
-    default List<Revocation> lastRevocations(TargetId target) {
-        return List.of();
+    /** Gives some of the target's backends their configuration again, whatever they have, and ends their holds. */
+    default void correct(
+            Principal user, TargetId target, Predicate<BackendController> which, BackendCorrections.Request request) {
+        of(target).stream().filter(which).forEach(one -> one.correct(user, request.freesValues(), request.mayDeleteMost()));
     }
-
-    /** The same, read now from the held backends, or from all if none is held. Empty if one could not be read. */
-    default Optional<List<Revocation>> revocations(TargetId target) {
-        return Optional.of(List.of());
-    }
-
-    /**
-     * Gives the target's backends their configuration again, whatever they have, and ends their holds.
-     *
-     * @param freesValues whether pools may hand out again what these backends used at a restore
-     */
-    void correct(Principal user, TargetId target, boolean freesValues);
 
     /**
      * All that one backend has configured.
@@ -97,30 +101,21 @@ public interface Backends extends AnswerSource {
      */
     DeviceConfiguration read(TargetId target, String backend);
 
-    /** The name of one backend, which may be left out as for {@link #read}. */
-    default String named(TargetId target, String backend) {
-        return backend;
-    }
-
-    /** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
-    default void prepareImport(TargetId target, String backend, String json) {}
-
-    /** How far an import from one backend is, as a line for people; empty if it does not tell. Fails as {@link #read} does. */
-    default String importProgress(TargetId target, String backend) {
-        return "";
-    }
-
-    /** An import is committed, or had nothing to change. What an adapter has refused is sent again now; no drift is corrected. */
-    default void imported(TargetId target) {}
-
     /** The adapters' remarks on values that they do not send as written; empty for devices, and until an adapter has answered. */
     default Optional<List<Remark>> remarks(TargetId target) {
-        return Optional.empty();
+        return remarks(target, Accounting::all);
     }
 
     /** The remarks on values that should have an effect. Does not call an adapter. */
     default Optional<List<Remark>> notInEffect(TargetId target) {
-        return Optional.empty();
+        return remarks(target, Accounting::notInEffect);
+    }
+
+    private Optional<List<Remark>> remarks(TargetId target, Function<Accounting, Optional<List<Remark>>> which) {
+        return of(target).stream()
+                .flatMap(backend -> which.apply(backend.accounting()).stream())
+                .reduce((some, more) ->
+                        Stream.concat(some.stream(), more.stream()).distinct().toList());
     }
 
     /**
@@ -133,7 +128,7 @@ public interface Backends extends AnswerSource {
 
     /** The handler of an action at the target's adapters. Does not block. */
     default Optional<ActionHandler> action(TargetId target, SchemaAction action) {
-        return Optional.empty();
+        return AdapterActions.find(of(target), action);
     }
 
     /** The previews of a dry run from the target's backends. Only for a user who may read all of the target. */

@@ -11,7 +11,6 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
-import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
@@ -26,13 +25,11 @@ import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Connector;
-import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Corrections;
@@ -43,7 +40,6 @@ import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReadings;
-import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.proxy.ProxyList;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
@@ -64,8 +60,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Starts and stops delivery, and answers questions about the targets' backends. Thread-safe. */
 public final class Southbound implements Backends, AutoCloseable {
@@ -212,6 +206,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 new Overwritten(store),
                 new Corrections(audit, BACKENDS),
                 results,
+                outcomes,
                 releases,
                 marks,
                 unrestored,
@@ -255,89 +250,33 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public List<Checked> lastDrift(TargetId target) {
-        return controllers.of(target).stream()
-                .flatMap(backend -> backend.watch().stream())
-                .map(DriftWatch::last)
-                .toList();
-    }
-
-    @Override
     public boolean answers(TargetId target) {
         return targets.find(target).stream()
-                .allMatch(
-                        view -> controllers.of(target).stream().allMatch(backend -> backend.answers(view.snapshot())));
+                .allMatch(view -> of(target).stream()
+                        .allMatch(backend -> backend.drivers()
+                                .filter(drivers -> drivers.answers(view.snapshot()))
+                                .isPresent()));
     }
 
-    @Override
-    public boolean hasRollbackTimers(TargetId target) {
-        return drives(target) && controllers.of(target).stream().allMatch(BackendController::hasRollbackTimer);
-    }
-
-    @Override
-    public boolean isHeldAfterRestore(TargetId target) {
-        return controllers.of(target).stream().anyMatch(backend -> holds.has(backend.id()));
-    }
-
-    @Override
-    public List<Revocation> lastRevocations(TargetId target) {
-        return controllers.of(target).stream()
-                .flatMap(backend -> backend.watch().stream())
-                .flatMap(watch -> watch.revocations().stream())
-                .distinct()
-                .toList();
-    }
-
-    @Override
-    public Optional<List<Revocation>> revocations(TargetId target) {
-        boolean isHeld = isHeldAfterRestore(target);
-        List<Optional<List<Revocation>>> all = controllers.of(target).stream()
-                .filter(backend -> !isHeld || holds.has(backend.id()))
-                .map(backend -> backend.revocations(targets.require(target).snapshot()))
-                .toList();
-        return all.contains(Optional.<List<Revocation>>empty())
-                ? Optional.empty()
-                : Optional.of(all.stream()
-                        .flatMap(one -> one.orElseThrow().stream())
-                        .distinct()
-                        .toList());
-    }
-
-    @Override
+    /** Corrects all backends of a target, without a check. */
     public void correct(Principal user, TargetId target, boolean freesValues) {
-        controllers.of(target).forEach(backend -> backend.correct(user, freesValues));
+        of(target).forEach(backend -> backend.correct(user, freesValues, false));
     }
 
     @Override
     public DeviceConfiguration read(TargetId target, String backend) {
-        return controller(target, backend).discover(targets.require(target).snapshot());
+        return one(target, backend).orElseThrow().discover(targets.require(target).snapshot());
     }
 
     @Override
-    public void prepareImport(TargetId target, String backend, String json) {
-        controller(target, backend).prepareImport(json);
+    public List<BackendController> of(TargetId target) {
+        return controllers.of(target);
     }
 
     @Override
-    public String importProgress(TargetId target, String backend) {
-        return controller(target, backend).importProgress();
-    }
-
-    @Override
-    public void imported(TargetId target) {
-        controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::imported));
-    }
-
-    @Override
-    public String named(TargetId target, String backend) {
-        return controller(target, backend).id().name();
-    }
-
-    private BackendController controller(TargetId target, String backend) {
+    public Optional<BackendController> one(TargetId target, String backend) {
+        require(target);
         Set<String> names = targets.backends(target);
-        if (names.isEmpty()) {
-            throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
-        }
         if (backend.isEmpty() ? names.size() > 1 : !names.contains(backend)) {
             throw new Failure.FailedPrecondition(
                             "name one of the backends of target " + target + ": " + String.join(", ", names))
@@ -346,35 +285,14 @@ public final class Southbound implements Backends, AutoCloseable {
         return controllers.of(target).stream()
                 .filter(one -> backend.isEmpty() || one.id().name().equals(backend))
                 .findFirst()
-                .orElseThrow(
-                        () -> new Failure.Unavailable("the backend", PAUSE).asException()); // it was added a moment ago
+                .or(() -> {
+                    throw new Failure.Unavailable("the backend", PAUSE).asException(); // it was added a moment ago
+                });
     }
 
     /** Starts a drift check of the target's backends now. */
     public void compare(TargetId target) {
         controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::check));
-    }
-
-    @Override
-    public Optional<List<Remark>> remarks(TargetId target) {
-        return remarks(target, BackendController::remarks);
-    }
-
-    @Override
-    public Optional<List<Remark>> notInEffect(TargetId target) {
-        return remarks(target, BackendController::notInEffect);
-    }
-
-    private Optional<List<Remark>> remarks(TargetId target, Function<BackendController, Optional<List<Remark>>> which) {
-        return controllers.of(target).stream()
-                .flatMap(backend -> which.apply(backend).stream())
-                .reduce((some, more) ->
-                        Stream.concat(some.stream(), more.stream()).distinct().toList());
-    }
-
-    @Override
-    public boolean isRefusing(TargetId target) {
-        return controllers.of(target).stream().anyMatch(BackendController::hasRefused);
     }
 
     @Override
@@ -388,9 +306,8 @@ public final class Southbound implements Backends, AutoCloseable {
         if (all.isEmpty() && drives(stored.target())) {
             return AnswerSource.Data.of(stored, "its backend is not connected yet");
         }
-        List<BackendController> devices = all.stream()
-                .filter(one -> one.connection().adapter() == null && !one.mayBeAdapter())
-                .toList();
+        List<BackendController> devices =
+                all.stream().filter(BackendController::isDevice).toList();
         if (from == AnswerSource.From.STORE) {
             return new AnswerSource.Data(
                     stored,
@@ -399,7 +316,7 @@ public final class Southbound implements Backends, AutoCloseable {
                             .flatMap(one -> one.gap(nodes).stream())
                             .findFirst()
                             .orElse(""),
-                    devices.size() == 1 ? devices.getFirst().notImported() : Set.of());
+                    devices.size() == 1 ? devices.getFirst().watch().map(DriftWatch::notImported).orElse(Set.of()) : Set.of());
         }
         return devices.size() == 1
                 ? devices.getFirst().read(stored, nodes, from)
@@ -410,27 +327,17 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public boolean hasDrifted(TargetId target) {
-        return controllers.of(target).stream().anyMatch(BackendController::hasDrifted);
-    }
-
-    @Override
     public boolean reaches(TargetId target) {
         List<BackendController> all = controllers.of(target);
-        return !all.isEmpty() && all.stream().allMatch(BackendController::isConnected);
+        return !all.isEmpty() && all.stream().allMatch(one -> one.report().isConnected());
     }
 
     @Override
     public List<BackendPreview> previews(TargetId target, TargetChange change) {
-        return targets.find(target).filter(view -> view.model().id().equals(change.model())).stream()
+        return targets.find(target).stream()
                 .flatMap(view -> controllers.of(target).stream()
                         .flatMap(backend -> backend.previews(change, view.snapshot()).stream()))
                 .toList();
-    }
-
-    @Override
-    public Optional<ActionHandler> action(TargetId target, SchemaAction action) {
-        return AdapterActions.find(controllers.of(target), action);
     }
 
     @Override
@@ -459,7 +366,7 @@ public final class Southbound implements Backends, AutoCloseable {
         String noted = outcomes.progress(index, target);
         return noted.isEmpty()
                 ? controllers.of(target).stream()
-                        .map(BackendController::progress)
+                        .map(backend -> backend.report().progress())
                         .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("")
@@ -478,7 +385,7 @@ public final class Southbound implements Backends, AutoCloseable {
                         backend.id().name(),
                         answers.getOrDefault(backend.id().name(), Optional.empty())
                                 .map(TargetResult::status),
-                        backend.isConnected()))
+                        backend.report().isConnected()))
                 .toList();
     }
 

@@ -192,6 +192,7 @@ final class ConfiguredRouter implements AutoCloseable {
 
     CommitResult importOnly(String... paths) {
         return delivered(service()
+                .imports()
                 .importing(
                         TestServer.ADMIN,
                         ROUTER,

@@ -36,8 +36,8 @@ class DeviceImportTest {
         return router.server.json(ROUTER, "/", Content.CONFIG);
     }
 
-    private BackendService.ImportPreview preview(String path) {
-        return router.service().previewImport(TestServer.ADMIN, ROUTER, "", List.of(Path.parse(path)));
+    private BackendImports.ImportPreview preview(String path) {
+        return router.service().imports().previewImport(TestServer.ADMIN, ROUTER, "", List.of(Path.parse(path)));
     }
 
     @Test
@@ -149,10 +149,10 @@ class DeviceImportTest {
         router.drift();
         BackendService service = router.service();
 
-        assertThat(service.drift(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
-        assertThat(service.adoption(TestServer.ADMIN, ROUTER).remark())
+        assertThat(service.drift().compare(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
+        assertThat(service.imports().adoption(TestServer.ADMIN, ROUTER, true).remark())
                 .contains("deactivated", "trimtab import router");
-        assertThat(service.importing(TestServer.ADMIN, ROUTER, "", true, BackendService.Takeover::remark))
+        assertThat(service.imports().importing(TestServer.ADMIN, ROUTER, "", List.of(), true, BackendImports.Takeover::remark))
                 .contains("deactivated", PORT)
                 .doesNotContain("not fit", "not have");
         router.importOnly(PORT);

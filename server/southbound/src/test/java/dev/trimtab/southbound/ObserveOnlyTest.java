@@ -78,14 +78,14 @@ class ObserveOnlyTest {
         router.awaitState("not-verified", "shows nothing");
         var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
         var service = new BackendService(router.southbound, reads, router.server.service());
-        assertThatThrownBy(() -> service.adoption(TestServer.ADMIN, ROUTER)).hasMessageContaining("shows nothing");
+        assertThatThrownBy(() -> service.imports().adoption(TestServer.ADMIN, ROUTER, true)).hasMessageContaining("shows nothing");
 
         router.device().configure("/net/host", "\"factory\"");
         router.southbound.compare(ROUTER);
         router.awaitState("drifted", "--adopt");
         assertThat(stored().revision().value()).isEqualTo(1);
 
-        var adoption = service.adoption(TestServer.ADMIN, ROUTER);
+        var adoption = service.imports().adoption(TestServer.ADMIN, ROUTER, true);
         router.server
                 .service()
                 .commit(new Command(TestServer.ADMIN, adoption.operations()).withLineages(adoption.lineages()));

@@ -179,7 +179,8 @@ class SouthboundTest {
 
     private List<BackendPreview> previews(PolicyDecision rights, TargetChange change) {
         return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> rights), server.service())
-                .previews(TestServer.ADMIN, SHOP, Map.of(SHOP, change), false);
+                .previews()
+                .of(TestServer.ADMIN, SHOP, Map.of(SHOP, change), false);
     }
 
     @Test

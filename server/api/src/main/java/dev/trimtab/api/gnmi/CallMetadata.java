@@ -18,12 +18,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a call says about revisions and proposals, in an extension or, for clients that cannot build one, in its metadata. */
+/** What a call says about revisions, proposals and overwriting, in an extension or, for clients that cannot build one, in its metadata. */
 final class CallMetadata implements ServerInterceptor {
     private static final Metadata.Key<String> EXPECTED = key("trimtab-expected-revision");
     private static final Metadata.Key<String> RESUME = key("trimtab-resume-after");
     private static final Metadata.Key<String> WANTED = key("trimtab-revisions");
     private static final Metadata.Key<String> PROPOSE = key("trimtab-propose");
+    private static final Metadata.Key<String> NO_OVERWRITE = key("trimtab-no-overwrite");
     private static final Context.Key<Given> GIVEN = Context.key("options in the metadata");
 
     /** The texts of one call; null where it has none. */
@@ -31,7 +32,12 @@ final class CallMetadata implements ServerInterceptor {
             @Nullable String expected,
             @Nullable String resumeAfter,
             @Nullable String wanted,
-            @Nullable String propose) {
+            @Nullable String propose,
+            @Nullable String noOverwrite) {
+        boolean forbidsOverwriting(SetOptions options) {
+            return isTrue(NO_OVERWRITE, noOverwrite) || options.getNoOverwrite();
+        }
+
         boolean proposes(SetOptions options) {
             return isTrue(PROPOSE, propose) || options.getPropose();
         }
@@ -69,7 +75,12 @@ final class CallMetadata implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        var given = new Given(headers.get(EXPECTED), headers.get(RESUME), headers.get(WANTED), headers.get(PROPOSE));
+        var given = new Given(
+                headers.get(EXPECTED),
+                headers.get(RESUME),
+                headers.get(WANTED),
+                headers.get(PROPOSE),
+                headers.get(NO_OVERWRITE));
         return Contexts.interceptCall(Context.current().withValue(GIVEN, given), call, headers, next);
     }
 

@@ -10,7 +10,7 @@ import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.BackendResults;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
@@ -25,7 +25,7 @@ final class GnmiService extends gNMIGrpc.gNMIImplBase {
 
     GnmiService(GnmiServices services, GnmiSettings settings, InstantSource clock) {
         var requests = new Requests(settings.target(), services.models());
-        var answers = new BackendService(services.backends(), services.reads(), services.transactions());
+        var answers = new BackendResults(services.backends(), services.reads(), services.transactions());
         this.capabilities = new CapabilitiesCall(services.models());
         this.get = new GetCall(requests, services.reads(), settings.messageBytesMax(), clock);
         this.owners = new OwnersCall(requests, services.ownership(), clock);

@@ -97,6 +97,7 @@ final class SetCall {
                         wanted.getIdempotencyKey(),
                         expected,
                         wanted.getDryRun())
+                .withNoOverwrite(CallMetadata.given().forbidsOverwriting(wanted))
                 .awaiting(confirmation);
         Supplier<CommitResult> commit = () -> transactions.commit(command, Context.current()::isCancelled);
         if (operations.list().isEmpty()) {
@@ -114,9 +115,10 @@ final class SetCall {
                 || wanted.getDryRun()
                 || CallMetadata.given().proposes(wanted)
                 || wanted.getUndoIfRefused()
+                || CallMetadata.given().forbidsOverwriting(wanted)
                 || CallMetadata.given().expected(wanted).isPresent()) {
             throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
-                    + " operations, no dry run, no proposal, no undo and no expected revision");
+                    + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision");
         }
         TargetId target =
                 operations.targets().stream().findFirst().map(RequestTarget::id).orElse(null);

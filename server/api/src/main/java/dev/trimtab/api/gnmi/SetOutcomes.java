@@ -14,22 +14,23 @@ import dev.trimtab.proto.v1.Edit;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
 import dev.trimtab.proto.v1.TargetOutcome;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.BackendResults;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What a Set with options is told beyond gNMI's own answer. */
 final class SetOutcomes {
     private final Models models;
-    private final BackendService backends;
+    private final BackendResults backends;
     private final Duration applyTimeout;
 
     /** @param applyTimeout longest wait for backends where the request does not say */
-    SetOutcomes(Models models, BackendService backends, Duration applyTimeout) {
+    SetOutcomes(Models models, BackendResults backends, Duration applyTimeout) {
         this.models = models;
         this.backends = backends;
         this.applyTimeout = applyTimeout;
@@ -47,7 +48,7 @@ final class SetOutcomes {
         if (options.getSynchronous() || options.getUndoIfRefused()) {
             for (TargetResult lacking : backends.awaitUnchanged(principal, result, wait(options))) {
                 requireAnswers(
-                        new BackendService.Awaited(List.of(lacking), lacking.status() != TargetResult.Status.PENDING),
+                        new BackendResults.Awaited(List.of(lacking), lacking.status() != TargetResult.Status.PENDING),
                         lacking.index());
                 outcome.addTargetsBuilder()
                         .setTarget(lacking.target().value())
@@ -55,7 +56,7 @@ final class SetOutcomes {
                         .setStatus(status(lacking));
             }
         }
-        addTargets(outcome, result, answers);
+        addTargets(outcome, result, backends.shownTo(principal, answers));
         return outcome.build();
     }
 
@@ -78,12 +79,12 @@ final class SetOutcomes {
     }
 
     private List<TargetResult> await(CommitResult result, Duration wait, @Nullable Principal undoing) {
-        BackendService.Awaited awaited = backends.await(result, wait, undoing);
+        BackendResults.Awaited awaited = backends.await(result, wait, undoing);
         requireAnswers(awaited, result.index());
         return awaited.results();
     }
 
-    private static void requireAnswers(BackendService.Awaited awaited, long transaction) {
+    private static void requireAnswers(BackendResults.Awaited awaited, long transaction) {
         awaited.refusal().ifPresent(refused -> {
             throw refused.asException();
         });
@@ -111,7 +112,10 @@ final class SetOutcomes {
                 .forEach((target, change) -> outcome.addTargets(TargetOutcome.newBuilder()
                         .setTarget(target.value())
                         .setRevision(change.revision().value())
-                        .setStatus(status(byTarget.get(target)))));
+                        .setStatus(status(byTarget.get(target)))
+                        .setMessage(Optional.ofNullable(byTarget.get(target))
+                                .map(TargetResult::message)
+                                .orElse(""))));
     }
 
     /** A refusal is no outcome: it fails the call. */

@@ -201,7 +201,7 @@ final class CoreRoutes {
         routes.answer(TargetsApi.CORRECT_SELECTED, selected::correct);
         routes.answer(TargetsApi.ADOPT_SELECTED, selected::adopt);
         routes.answer(TargetsApi.IMPORT_SELECTED, selected::importAll);
-        var imports = new ImportResource(services.backendService(), changes);
+        var imports = new ImportResource(services.backendService().imports(), changes);
         routes.answer(TargetsApi.PREVIEW_IMPORT, imports::preview);
         routes.handle(TargetsApi.IMPORT_CONFIGURATION, imports::commit);
         routes.answer(TargetsApi.GET_IMPORT_PROGRESS, imports::progress);

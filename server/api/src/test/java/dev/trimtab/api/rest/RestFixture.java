@@ -51,6 +51,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.southbound.BackendController;
+import dev.trimtab.southbound.BackendCorrections;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
@@ -77,6 +79,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -316,7 +319,8 @@ public final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public void correct(Principal user, TargetId target, boolean freesValues) {
+        public void correct(
+                Principal user, TargetId target, Predicate<BackendController> which, BackendCorrections.Request how) {
             corrected.add(target);
         }
 

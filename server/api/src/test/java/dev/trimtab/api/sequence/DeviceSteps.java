@@ -61,13 +61,14 @@ final class DeviceSteps implements Steps {
                         "import",
                         step -> world.platform()
                                 .backendService()
-                                .importing(World.ANN, step.target(), "", false, change -> {
+                                .imports()
+                                .importing(World.ANN, step.target(), "", List.of(), false, change -> {
                                     world.commit(new Command(World.ANN, change.operations())
                                             .withLineages(change.lineages()));
                                     return change;
                                 }))
                 .draw("import $device", "set $instance $order ; import $device");
-        verbs.verb("look", step -> world.platform().backendService().drift(World.ANN, step.target()))
+        verbs.verb("look", step -> world.platform().backendService().drift().compare(World.ANN, step.target()))
                 .draw("look $device", "console $foreign ; import $device ; undo 1");
         verbs.verb("expect-device", this::expect);
     }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmation null unless it is to be undone if nobody confirms it in time
  * @param undone what the transaction changed that it takes back; empty if it names none
  * @param lineages of the targets where it is an import, or an undo that names its transaction
+ * @param noOverwrite whether it is refused if it may overwrite a value that somebody else has set at a backend
  */
 public record Command(
         Principal principal,
@@ -41,7 +42,8 @@ public record Command(
         Source source,
         @Nullable Confirmation confirmation,
         Map<TargetId, TargetChange> undone,
-        Map<TargetId, Lineage> lineages) {
+        Map<TargetId, Lineage> lineages,
+        boolean noOverwrite) {
 
     public Command {
         operations = List.copyOf(operations);
@@ -70,7 +72,8 @@ public record Command(
                 source,
                 null,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                false);
     }
 
     /** A command that undoes nothing. */
@@ -122,7 +125,8 @@ public record Command(
                 source,
                 wanted,
                 undone,
-                lineages);
+                lineages,
+                noOverwrite);
     }
 
     /** The same as the undo of a transaction with these changes. */
@@ -138,7 +142,8 @@ public record Command(
                 source,
                 confirmation,
                 changes,
-                Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
+                Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)),
+                noOverwrite);
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {
@@ -153,7 +158,24 @@ public record Command(
                 source,
                 confirmation,
                 undone,
-                others);
+                others,
+                noOverwrite);
+    }
+
+    public Command withNoOverwrite(boolean wanted) {
+        return new Command(
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                confirmation,
+                undone,
+                lineages,
+                wanted);
     }
 
     public Lineage lineageAt(TargetId target) {
@@ -179,7 +201,8 @@ public record Command(
                 source,
                 confirmation,
                 undone,
-                lineages);
+                lineages,
+                noOverwrite);
     }
 
     /** The same command of a client as a proposal. */
@@ -195,7 +218,8 @@ public record Command(
                 is(Trait.UNDO) ? Source.PROPOSED_UNDO : Source.PROPOSAL,
                 confirmation,
                 undone,
-                lineages);
+                lineages,
+                noOverwrite);
     }
 
     /** The right that its operations need. */
@@ -206,7 +230,18 @@ public record Command(
     /** The same as a dry run. */
     public Command asDryRun() {
         return new Command(
-                principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone, lineages);
+                principal,
+                operations,
+                comment,
+                "",
+                expected,
+                true,
+                List.of(),
+                source,
+                confirmation,
+                undone,
+                lineages,
+                noOverwrite);
     }
 
     /** The targets of its operations and of its expected revisions. */

@@ -10,7 +10,18 @@ import dev.trimtab.core.authz.Source;
  * @param comment if it is empty, the history says what was undone
  */
 public record RollbackCommand(
-        Principal principal, long index, String comment, String idempotencyKey, boolean dryRun, Source source) {
+        Principal principal,
+        long index,
+        String comment,
+        String idempotencyKey,
+        boolean dryRun,
+        Source source,
+        boolean noOverwrite) {
+    public RollbackCommand(
+            Principal principal, long index, String comment, String idempotencyKey, boolean dryRun, Source source) {
+        this(principal, index, comment, idempotencyKey, dryRun, source, false);
+    }
+
     /** One that somebody asks for. */
     public RollbackCommand(Principal principal, long index, String comment, String idempotencyKey, boolean dryRun) {
         this(
@@ -20,6 +31,10 @@ public record RollbackCommand(
                 idempotencyKey,
                 dryRun,
                 principal.source().undo());
+    }
+
+    public RollbackCommand withNoOverwrite(boolean wanted) {
+        return new RollbackCommand(principal, index, comment, idempotencyKey, dryRun, source, wanted);
     }
 
     /** One that the server makes by itself, in the name of who made the transaction. */

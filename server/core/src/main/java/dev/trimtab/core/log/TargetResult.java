@@ -35,6 +35,9 @@ public record TargetResult(
     /** The stored form has no code for {@link Status#DIFFERS}. It is a confirmation whose message begins so, which every release can read. */
     public static final String NOT_AS_SENT = "not as sent: ";
 
+    /** Begins the part of a message that names the values of others that the change has overwritten. */
+    public static final String OVERWRITTEN = "it has overwritten what the device had";
+
     private static final int MESSAGE_MAX = 1000;
 
     /** The status of the transaction at the target. */

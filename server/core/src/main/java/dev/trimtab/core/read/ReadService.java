@@ -178,6 +178,15 @@ public final class ReadService {
         return authorizer.decide(principal, Action.WRITE, target).allows(Path.ROOT);
     }
 
+    /** As {@link #read}, and fails with {@code Denied} unless the principal may change all of the target. */
+    public VisibleTarget readToChangeAll(Principal principal, TargetId target) {
+        VisibleTarget visible = read(principal, Action.READ, target);
+        if (!mayChangeAll(principal, target)) {
+            throw new Failure.Denied(principal.subject() + " may not change all of target " + target).asException();
+        }
+        return visible;
+    }
+
     /** Whether {@code snapshot} is what its target has now. */
     @SuppressWarnings("ReferenceEquality") // each commit makes a snapshot of its own
     public boolean isPresent(TargetSnapshot snapshot) {

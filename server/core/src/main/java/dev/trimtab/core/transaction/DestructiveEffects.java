@@ -179,7 +179,8 @@ final class DestructiveEffects {
                 .toList();
     }
 
-    private TargetId known(Principal principal, TargetId target, Map<TargetId, TargetChange> changed) {
+    /** The target, or one that stands in for it if the principal does not know it. */
+    TargetId known(Principal principal, TargetId target, Map<TargetId, TargetChange> changed) {
         return Stream.concat(
                         Stream.of(target),
                         Maps.filterValues(changed, change -> !change.isOnlyRendered()).keySet().stream()

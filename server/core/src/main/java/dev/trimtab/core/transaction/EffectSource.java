@@ -3,9 +3,13 @@ package dev.trimtab.core.transaction;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the adapters of a target what a change destroys or leaves without effect. Thread-safe; a call blocks for some seconds at most, and does not fail. */
 public interface EffectSource {
@@ -26,6 +30,19 @@ public interface EffectSource {
     /** The adapters' warnings of a change, and the values that it leaves without effect. */
     default Notices notices(TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
         return Notices.NONE;
+    }
+
+    /**
+     * A value of somebody else that a change overwrites at a backend.
+     *
+     * @param path null if it is not known what the change overwrites there
+     * @param text for people: the values with secrets masked, or why they are not known
+     */
+    record Overwrite(@Nullable Path path, String text) {}
+
+    /** Reads the backends of one of the targets of a change that is not committed. */
+    default List<Overwrite> overwrites(TargetId target, Map<TargetId, TargetChange> changes) {
+        return List.of();
     }
 
     /** Whether a backend of the target gets no changes until somebody decides. Answers at once. */

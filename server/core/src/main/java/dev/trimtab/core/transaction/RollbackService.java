@@ -144,7 +144,7 @@ public final class RollbackService {
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);
-        Command command = rights.orProposal(rollback.command(request));
+        Command command = rights.orProposal(rollback.command(request)).withNoOverwrite(request.noOverwrite());
         if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered()).keySet().stream()
                         .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)

@@ -83,6 +83,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
+    private final OverwriteCheck overwrites;
     private final ChangeNotices notices;
     private final EarlierCopies earlierCopies;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
@@ -132,6 +133,7 @@ public final class TransactionService implements AutoCloseable {
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
+        this.overwrites = new OverwriteCheck(targets, effects);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
         this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
         this.previews = new PreviewService(
@@ -267,8 +269,14 @@ public final class TransactionService implements AutoCloseable {
         long shown = shown();
         try {
             Command allowed = rights.orProposal(command);
+            if (allowed.noOverwrite() && !allowed.dryRun() && !isUsed(allowed.principal(), key)) {
+                requireNoOverwrite(allowed.asDryRun(), abandoned);
+            }
             CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
+            if (allowed.noOverwrite() && allowed.dryRun()) {
+                overwrites.require(allowed, result.targets()); // of what it shows, so that it confirms no guess
+            }
             answered(observations, stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
@@ -278,6 +286,17 @@ public final class TransactionService implements AutoCloseable {
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));
             throw failures.of(command, refusal);
         }
+    }
+
+    private boolean isUsed(Principal principal, IdempotencyKey key) {
+        return !key.isNone() && earlier(principal, key.text()).isPresent();
+    }
+
+    private void requireNoOverwrite(Command dryRun, BooleanSupplier abandoned) {
+        CommitResult whole = attempt(dryRun, rights.check(dryRun), IdempotencyKey.NONE, abandoned, new Stopwatch())
+                .result();
+        whole.requireNoDenialBut(Check.LOCK);
+        overwrites.require(dryRun, whole.targets());
     }
 
     private static void answered(
@@ -332,8 +351,24 @@ public final class TransactionService implements AutoCloseable {
             BooleanSupplier abandoned,
             Stopwatch stopwatch) {
         stopwatch.authorized();
-        Revision base = revision(command);
         Map<TargetId, List<DestructiveEffect>> removals = effects.ofPossibleRemovals(command);
+        Made made = attempt(command, decoded, key, abandoned, stopwatch);
+        Map<TargetId, Candidate.Part> parts = made.parts();
+        CommitResult seen = visible.of(command, made.result(), () -> effects.of(command, parts, removals));
+        seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
+        return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
+    }
+
+    /** A result with everything in it, whoever may read it. */
+    private record Made(CommitResult result, Map<TargetId, Candidate.Part> parts) {}
+
+    private Made attempt(
+            Command command,
+            Map<TargetId, PendingCommand.DecodedSteps> decoded,
+            IdempotencyKey key,
+            BooleanSupplier abandoned,
+            Stopwatch stopwatch) {
+        Revision base = revision(command);
         Answers answers = Answers.none();
         Set<TargetId> dependencies = Set.of();
         for (int i = 0; i <= settings.preparationsMax(); i++) {
@@ -343,11 +378,7 @@ public final class TransactionService implements AutoCloseable {
             dependencies = pending.dependencies();
             switch (queue.attempt(pending)) {
                 case Attempt.Done(CommitResult result) -> {
-                    Map<TargetId, Candidate.Part> parts =
-                            requireNonNull(pending.parts().get());
-                    CommitResult seen = visible.of(command, result, () -> effects.of(command, parts, removals));
-                    seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
-                    return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
+                    return new Made(result, requireNonNull(pending.parts().get()));
                 }
                 case Attempt.Objected(Objection objection) -> throw admission().answer(command, objection);
                 case Attempt.Unanswered(var questions) -> {

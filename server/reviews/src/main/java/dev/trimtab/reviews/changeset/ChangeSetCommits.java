@@ -91,6 +91,7 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
                         commit.dryRun(),
                         commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
                 .withLineages(draft.set().lineages())
+                .withNoOverwrite(commit.noOverwrite())
                 .awaiting(commit.confirmation());
     }
 }

@@ -332,9 +332,10 @@ public final class ChangeSets {
             boolean dryRun,
             boolean force,
             BooleanSupplier abandoned,
-            @Nullable Confirmation confirmation) {
+            @Nullable Confirmation confirmation,
+            boolean noOverwrite) {
         public Commit(String comment, String idempotencyKey, boolean dryRun, boolean force, BooleanSupplier abandoned) {
-            this(comment, idempotencyKey, dryRun, force, abandoned, null);
+            this(comment, idempotencyKey, dryRun, force, abandoned, null, false);
         }
     }
 

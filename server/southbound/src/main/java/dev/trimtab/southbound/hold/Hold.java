@@ -47,6 +47,7 @@ public final class Hold {
     private final StateReport report;
     private final long restoredAt;
     private volatile @Nullable Reason reason;
+    private boolean hasBegun;
 
     /**
      * Where a backend was when it was last trusted.
@@ -55,8 +56,8 @@ public final class Hold {
      */
     private record Trust(String location, @Nullable Reason hold) {}
 
-    /** The names are stored. */
-    private enum Reason {
+    /** Why a backend is held. The names are stored. */
+    public enum Reason {
         UNRESTORED(Cause.UNRESTORED, "the recovery"),
         RESTORE(Cause.RESTORE, "the restore"),
         NEW_ADDRESS(Cause.NEW_ADDRESS, "its new address"),
@@ -71,6 +72,19 @@ public final class Hold {
         Reason(Cause cause, String event) {
             this.cause = cause;
             this.event = event;
+        }
+
+        public Cause cause() {
+            return cause;
+        }
+
+        public String event() {
+            return event;
+        }
+
+        /** A request for many targets ends only the holds that begin for many at once. */
+        public boolean endsOnRequest(boolean isOfMany) {
+            return !isOfMany || this == RESTORE || this == OBSERVED;
         }
     }
 
@@ -115,15 +129,23 @@ public final class Hold {
             reason = Reason.UNRESTORED;
         } else if (isObserved) {
             endStoredHold();
-        } else if (table.get(id)
-                .filter(entry -> entry.state() != Holds.State.RELEASED)
-                .isPresent()) {
-            reason = Reason.RESTORE;
-        } else if (!trust.location().equals(location) && (trust.hold() == null || trust.hold() == Reason.MIGRATION)) {
-            reason = Reason.NEW_ADDRESS;
         } else {
-            reason = trust.hold();
+            reason = stored(trust);
         }
+        hasBegun = true;
+    }
+
+    private @Nullable Reason stored(Trust trust) {
+        if (table.get(id).filter(entry -> entry.state() != Holds.State.RELEASED).isPresent()) {
+            return Reason.RESTORE;
+        }
+        boolean hasMoved = !trust.location().equals(location);
+        return hasMoved && (trust.hold() == null || trust.hold() == Reason.MIGRATION) ? Reason.NEW_ADDRESS : trust.hold();
+    }
+
+    /** Empty if it is not held. Until {@link #begin}, the records say whether it may be. */
+    public synchronized Optional<Reason> reason() {
+        return Optional.ofNullable(hasBegun ? reason : stored(locations.get(id).orElse(new Trust(location, null))));
     }
 
     public synchronized void afterUndoneImport() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestsApproval whether a change that needs a second person becomes a request for approval
  * @param proposes whether it becomes a proposal, although its author may be allowed to commit it
  * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
+ * @param noOverwrite whether it is refused if it may overwrite a value that somebody else has set at a backend
  * @param confirmation null unless the change is undone if nobody confirms it in time
  * @param abandoned whether the client has left, so that nobody waits for the answer
  */
@@ -31,11 +32,12 @@ public record WriteOptions(
         boolean proposes,
         Optional<Duration> patience,
         boolean undoIfRefused,
+        boolean noOverwrite,
         @Nullable Confirmation confirmation,
         BooleanSupplier abandoned) {
     public static final String CONFIRM_WITHIN = "confirm-within";
     public static final Set<String> PARAMETERS =
-            Set.of("dry-run", "propose", "comment", "undo-if-refused", CONFIRM_WITHIN);
+            Set.of("dry-run", "propose", "comment", "undo-if-refused", "no-overwrite", CONFIRM_WITHIN);
 
     /** The parameters of every change, and those of one kind of change. */
     public static Set<String> parametersAnd(String... others) {
@@ -59,6 +61,7 @@ public record WriteOptions(
                 query.truth("propose", false),
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
+                query.truth("no-overwrite", false),
                 confirmWithin(query)
                         .map(within -> new Confirmation(newId(), within))
                         .orElse(null),
@@ -120,6 +123,7 @@ public record WriteOptions(
                 proposes,
                 patience,
                 undoIfRefused,
+                noOverwrite,
                 confirmation,
                 abandoned);
     }
@@ -133,6 +137,7 @@ public record WriteOptions(
                 proposes,
                 Optional.of(duration),
                 undoIfRefused,
+                noOverwrite,
                 confirmation,
                 abandoned);
     }
@@ -146,6 +151,7 @@ public record WriteOptions(
                 proposes,
                 patience,
                 undoIfRefused,
+                noOverwrite,
                 confirmation,
                 abandoned);
     }

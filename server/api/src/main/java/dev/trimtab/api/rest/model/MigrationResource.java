@@ -28,6 +28,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +59,7 @@ public record MigrationResource(ReadService reads, Changes changes) {
 
     private JsonNode preview(Call<?> call, Wanted wanted, WriteOptions options) {
         ArrayNode list = Json.array();
+        Map<TargetId, TargetChange> made = new HashMap<>();
         for (TargetId target : wanted.targets()) {
             ObjectNode entry = list.addObject().put("target", target.value());
             try {
@@ -65,6 +67,7 @@ public record MigrationResource(ReadService reads, Changes changes) {
                 TargetChange change =
                         commit(call.principal(), operations, options).targets().get(target);
                 if (change != null) {
+                    made.put(target, change);
                     entry.setAll(TransactionJson.change(target, change)
                             .withRevision(change.revision().value())
                             .toJson());
@@ -74,6 +77,7 @@ public record MigrationResource(ReadService reads, Changes changes) {
             }
         }
         return new ApiChangeDto(list.findValue("migrated") != null, List.of())
+                .withPreviews(changes.previews(call.principal(), made, false))
                 .toJson()
                 .set("targets", list);
     }

@@ -6,16 +6,21 @@ import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.targets.BackendDriftDto;
+import dev.trimtab.contract.targets.BackendHoldDto;
 import dev.trimtab.contract.targets.CorrectionDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.BackendCorrections;
+import dev.trimtab.southbound.BackendDrift.VisibleDrift;
+import dev.trimtab.southbound.BackendImports;
 import dev.trimtab.southbound.BackendService;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Configuration drift of a target's backends: {@code /api/v1/targets/{target}/drift}. */
 public record DriftResource(BackendService backends, Changes changes) {
@@ -24,31 +29,41 @@ public record DriftResource(BackendService backends, Changes changes) {
     }
 
     DriftDto compare(Principal principal, TargetId target) {
-        return dto(principal, target, backends.drift(principal, target));
+        return dto(principal, target, backends.drift().compare(principal, target));
     }
 
     /** The last comparison. */
     public DriftDto last(Principal principal, TargetId target) {
-        return dto(principal, target, backends.lastDrift(principal, target));
+        return dto(principal, target, backends.drift().last(principal, target));
     }
 
-    static BackendService.Access access(Call<?> call) {
-        return switch (call.query().text("access", "")) {
-            case "" -> BackendService.Access.UNDECIDED;
-            case "restore" -> BackendService.Access.RESTORE;
-            case "withhold" -> BackendService.Access.WITHHOLD;
-            default -> throw Json.malformed("'access' is restore or withhold");
-        };
+    /** @param isOfMany whether a selector names the targets */
+    static BackendCorrections.Request correction(Call<?> call, boolean isOfMany) {
+        return new BackendCorrections.Request(
+                call.query().text("backend", ""),
+                call.query().truth("free-values", false),
+                switch (call.query().text("access", "")) {
+                    case "" -> BackendCorrections.Access.UNDECIDED;
+                    case "restore" -> BackendCorrections.Access.RESTORE;
+                    case "withhold" -> BackendCorrections.Access.WITHHOLD;
+                    default -> throw Json.malformed("'access' is restore or withhold");
+                },
+                call.query().truth("delete-most", false),
+                isOfMany);
     }
 
-    private DriftDto dto(Principal principal, TargetId target, List<BackendService.VisibleDrift> all) {
-        List<Edit> edits = all.stream().flatMap(one -> one.edits().stream()).toList();
+    private DriftDto dto(Principal principal, TargetId target, List<VisibleDrift> all) {
+        return dto(all, backends.corrections().lastRevoked(principal, target));
+    }
+
+    private static DriftDto dto(List<VisibleDrift> all, List<Path> revoked) {
+        List<ApiEditDto> edits = all.stream().flatMap(DriftResource::edits).toList();
         boolean isKnown = !edits.isEmpty()
                 || (!all.isEmpty() && all.stream().allMatch(one -> one.checked().isPresent()));
         boolean needsNames =
                 all.size() > 1 || all.stream().anyMatch(one -> !one.reason().isEmpty());
-        DriftDto drift = new DriftDto(isKnown, TransactionJson.edits(edits))
-                .withRevoked(Dtos.nullIfEmpty(Dtos.each(backends.revoked(principal, target), Path::toString)))
+        DriftDto drift = new DriftDto(isKnown, edits)
+                .withRevoked(Dtos.nullIfEmpty(Dtos.each(revoked, Path::toString)))
                 .withBackends(needsNames ? all.stream().map(DriftResource::dto).toList() : null);
         return !isKnown
                 ? drift
@@ -56,7 +71,7 @@ public record DriftResource(BackendService backends, Changes changes) {
                                 .flatMap(one -> one.checked().stream())
                                 .min(Comparator.naturalOrder())
                                 .orElseThrow())
-                        .withMore(all.stream().anyMatch(BackendService.VisibleDrift::isCut))
+                        .withMore(all.stream().anyMatch(VisibleDrift::isCut))
                         .withAdditions(Dtos.nullIfEmpty(TransactionJson.edits(all.stream()
                                 .flatMap(one -> one.additions().stream())
                                 .toList())))
@@ -66,22 +81,46 @@ public record DriftResource(BackendService backends, Changes changes) {
                                 .toList()));
     }
 
-    private static BackendDriftDto dto(BackendService.VisibleDrift one) {
+    private static BackendDriftDto dto(VisibleDrift one) {
         return new BackendDriftDto(
                         one.backend(), one.checked().isPresent(), one.edits().size())
                 .withReason(Dtos.nullIfEmpty(one.reason()));
     }
 
+    private static Stream<ApiEditDto> edits(VisibleDrift drift) {
+        return drift.edits().stream()
+                .map(edit -> TransactionJson.edits(List.of(edit))
+                        .getFirst()
+                        .withDefault(Dtos.raw(drift.defaults().get(edit.path()))));
+    }
+
     public CorrectionDto correct(Call<?> call) {
-        List<Path> withheld = backends.correct(
-                call.principal(), call.target(), call.query().truth("free-values", false), access(call));
-        return new CorrectionDto(call.target().value())
-                .withWithheld(Dtos.nullIfEmpty(Dtos.each(withheld, Path::toString)));
+        BackendCorrections.Request request = correction(call, false);
+        if (call.query().truth("dry-run", false)) {
+            return dto(call.target(), request, backends.corrections().plan(call.principal(), call.target(), request));
+        }
+        return dto(call.target(), backends.corrections().correct(call.principal(), call.target(), request));
+    }
+
+    static CorrectionDto dto(TargetId target, BackendCorrections.Requested done) {
+        return new CorrectionDto(target.value())
+                .withWithheld(Dtos.nullIfEmpty(Dtos.each(done.withheld(), Path::toString)))
+                .withHolds(Dtos.nullIfEmpty(
+                        Dtos.each(done.holds(), one -> new BackendHoldDto(one.backend(), one.since(), one.ends()))));
+    }
+
+    static CorrectionDto dto(TargetId target, BackendCorrections.Request request, BackendCorrections.Plan plan) {
+        boolean withholds = request.access() == BackendCorrections.Access.WITHHOLD;
+        return dto(target, new BackendCorrections.Requested(plan.holds(), withholds ? plan.revoked() : List.of()))
+                .withDrift(dto(plan.drift(), withholds ? List.of() : plan.revoked()))
+                .withEffects(TransactionJson.effects(plan.effects()))
+                .withDeletesMost(plan.deletesMost())
+                .withRefusal(Dtos.nullIfEmpty(plan.refusal()));
     }
 
     public void adopt(Call<?> call) {
         WriteOptions options = changes.options(call);
-        BackendService.Takeover change = backends.adoption(call.principal(), call.target());
+        BackendImports.Takeover change = backends.imports().adoption(call.principal(), call.target(), true);
         changes.answerWithTransaction(call, changes.takeOver(call.principal(), change, options), options);
     }
 }

@@ -17,7 +17,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.BackendImports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +25,12 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Imports a backend's configuration into its target: {@code /api/v1/targets/{target}/import}. */
-public record ImportResource(BackendService backends, Changes changes) {
+public record ImportResource(BackendImports backends, Changes changes) {
     /** A comma inside a key does not end a path. */
     private static final Pattern PATH = Pattern.compile("(?:\\[(?:\\\\.|[^\\]\\\\])*+]|[^,])++");
 
     public ImportPreviewDto preview(Call<?> call) {
-        BackendService.ImportPreview found =
+        BackendImports.ImportPreview found =
                 backends.previewImport(call.principal(), call.target(), backend(call), paths(call));
         return new ImportPreviewDto(
                         Objects.requireNonNull(raw(found.json())),

@@ -16,6 +16,8 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.BackendCorrections;
+import dev.trimtab.southbound.BackendImports;
 import dev.trimtab.southbound.BackendService;
 import java.util.List;
 import java.util.Optional;
@@ -49,12 +51,39 @@ public record SelectedBackendsResource(
 
     public BackendOutcomesDto correct(Call<?> call) {
         Principal principal = call.principal();
-        boolean freesValues = call.query().truth("free-values", false);
-        BackendService.Access access = DriftResource.access(call);
-        return page(call, true, COMPARED_AT_ONCE, target -> {
-            backends.correct(principal, target, freesValues, access);
-            return new BackendOutcomeDto(target.value(), "correcting");
-        });
+        BackendCorrections.Request request = DriftResource.correction(call, true);
+        boolean isDryRun = call.query().truth("dry-run", false);
+        return page(
+                call,
+                true,
+                COMPARED_AT_ONCE,
+                target -> isDryRun ? plan(principal, target, request) : correct(principal, target, request));
+    }
+
+    /** A target with a backend that is skipped has failed, also if its other backends are corrected. */
+    private BackendOutcomeDto correct(Principal principal, TargetId target, BackendCorrections.Request request) {
+        BackendCorrections.Requested done = backends.corrections().correct(principal, target, request);
+        String skipped = BackendCorrections.skipped(target, done.holds());
+        return new BackendOutcomeDto(target.value(), skipped.isEmpty() ? "correcting" : "failed")
+                .withMessage(Dtos.nullIfEmpty(skipped))
+                .withCorrection(done.holds().isEmpty() ? null : DriftResource.dto(target, done));
+    }
+
+    private BackendOutcomeDto plan(Principal principal, TargetId target, BackendCorrections.Request request) {
+        BackendCorrections.Plan plan = backends.corrections().plan(principal, target, request);
+        String obstacle = plan.refusal().isEmpty() ? BackendCorrections.skipped(target, plan.holds()) : plan.refusal();
+        String outcome;
+        if (!obstacle.isEmpty()) {
+            outcome = "failed";
+        } else if (plan.drift().stream().anyMatch(one -> one.checked().isEmpty())) {
+            outcome = "unknown";
+        } else {
+            boolean isIdle = plan.drift().stream().allMatch(one -> one.edits().isEmpty());
+            outcome = isIdle && plan.holds().isEmpty() ? "unchanged" : "would-change";
+        }
+        return new BackendOutcomeDto(target.value(), outcome)
+                .withMessage(Dtos.nullIfEmpty(obstacle))
+                .withCorrection(DriftResource.dto(target, request, plan));
     }
 
     public BackendOutcomesDto adopt(Call<?> call) {
@@ -64,7 +93,7 @@ public record SelectedBackendsResource(
                 call,
                 true,
                 COMPARED_AT_ONCE,
-                target -> commit(principal, target, backends.adoption(principal, target, false), options));
+                target -> commit(principal, target, backends.imports().adoption(principal, target, false), options));
     }
 
     public BackendOutcomesDto importAll(Call<?> call) {
@@ -76,7 +105,7 @@ public record SelectedBackendsResource(
                 call,
                 true,
                 IMPORTED_AT_ONCE,
-                target -> backends.importing(
+                target -> backends.imports().importing(
                         principal,
                         target,
                         backend,
@@ -86,7 +115,7 @@ public record SelectedBackendsResource(
     }
 
     private BackendOutcomeDto commit(
-            Principal principal, TargetId target, BackendService.Takeover change, WriteOptions given) {
+            Principal principal, TargetId target, BackendImports.Takeover change, WriteOptions given) {
         var options = new WriteOptions(
                 given.comment(),
                 "",
@@ -94,6 +123,7 @@ public record SelectedBackendsResource(
                 given.requestsApproval(),
                 given.proposes(),
                 Optional.empty(),
+                false,
                 false,
                 null,
                 () -> false);
@@ -123,7 +153,7 @@ public record SelectedBackendsResource(
             throw new Failure.FailedPrecondition("none of the selected targets has a backend").asException();
         }
         if (isChange && after.isEmpty()) {
-            all.forEach(target -> backends.requireChangeOfAll(call.principal(), target));
+            all.forEach(target -> reads.readToChangeAll(call.principal(), target));
         }
         List<TargetId> left = all.stream()
                 .filter(target -> target.value().compareTo(after) > 0)

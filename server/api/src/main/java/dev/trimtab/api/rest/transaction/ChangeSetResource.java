@@ -133,7 +133,8 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                 options.dryRun(),
                 call.query().truth("force", false),
                 options.abandoned(),
-                options.confirmation());
+                options.confirmation(),
+                options.noOverwrite());
         CommitResult result = explaining(() -> Changes.orRequest(
                 options,
                 () -> sets.commit(

@@ -3,6 +3,7 @@ package dev.trimtab.api.rest.transaction;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.api.rest.http.Dtos.raw;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
 import dev.trimtab.api.rest.call.Call;
@@ -16,6 +17,7 @@ import dev.trimtab.contract.Dto;
 import dev.trimtab.contract.common.ApiAllocatedDto;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiOverwriteDto;
 import dev.trimtab.contract.common.ApiPendingCommitDto;
 import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
@@ -40,7 +42,10 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.Referral;
+import dev.trimtab.southbound.BackendImports;
+import dev.trimtab.southbound.BackendResults;
 import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.driver.BackendPreview;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +103,7 @@ public final class Changes {
                             options.idempotencyKey(),
                             expected,
                             options.dryRun())
+                    .withNoOverwrite(options.noOverwrite())
                     .awaiting(options.confirmation());
         }
     }
@@ -142,7 +148,7 @@ public final class Changes {
     CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
         if (options.undoIfRefused()
                 && result.index() > 0
-                && !backends.await(result, options.patience().orElseThrow(), principal)
+                && !backends.results().await(result, options.patience().orElseThrow(), principal)
                         .isComplete()) {
             return result.withNotices(result.notices()
                     .withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction "
@@ -152,7 +158,7 @@ public final class Changes {
     }
 
     /** Commits what a backend has as the caller's own change. */
-    public CommitResult takeOver(Principal principal, BackendService.Takeover change, WriteOptions given) {
+    public CommitResult takeOver(Principal principal, BackendImports.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
         CommitResult result =
                 commit(new Request(principal, change.operations(), change.expected(), options), change.lineages());
@@ -189,7 +195,8 @@ public final class Changes {
     /** Undoes a transaction, as {@link #commit} does. */
     CommitResult rollBack(Principal principal, long index, WriteOptions options) {
         var request = new RollbackCommand(
-                options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun());
+                options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun())
+                .withNoOverwrite(options.noOverwrite());
         CommitResult result = orRequest(
                 options,
                 () -> transactions.rollbacks().rollBack(request, options.confirmation(), options.abandoned()),
@@ -242,7 +249,7 @@ public final class Changes {
         }
         long begun = System.nanoTime();
         Optional<List<TargetResult>> results =
-                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
+                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, principal, result, wait, options));
         List<ApiTargetChangeDto> targets = targets(result, withEdits, results);
         options.patience()
                 .ifPresent(wait ->
@@ -272,8 +279,8 @@ public final class Changes {
 
     /** The targets that were as wanted already, and whose backends do not have that. */
     private List<ApiTargetChangeDto> unchanged(Principal principal, CommitResult result, Duration wait) {
-        List<TargetResult> lacking = backends.awaitUnchanged(principal, result, wait);
-        new BackendService.Awaited(lacking, true).refusal().ifPresent(refused -> {
+        List<TargetResult> lacking = backends.results().awaitUnchanged(principal, result, wait);
+        new BackendResults.Awaited(lacking, true).refusal().ifPresent(refused -> {
             throw refused.asException();
         });
         return lacking.stream()
@@ -314,15 +321,19 @@ public final class Changes {
                         .gather(Gatherers.mapConcurrent(
                                 PREVIEWS_AT_ONCE,
                                 change -> each(
-                                        backends.previews(principal, change.getKey(), changes, isUndo),
-                                        one -> new ApiPreviewDto(
-                                                change.getKey().value(),
-                                                one.backend(),
-                                                one.system(),
-                                                word(one.outcome()),
-                                                one.text()))))
+                                        backends.previews().of(principal, change.getKey(), changes, isUndo),
+                                        one -> dto(change.getKey(), one))))
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    private static ApiPreviewDto dto(TargetId target, BackendPreview preview) {
+        return new ApiPreviewDto(
+                        target.value(), preview.backend(), preview.system(), word(preview.outcome()), preview.text())
+                .withConflicts(nullIfEmpty(each(
+                        preview.conflicts(),
+                        one -> new ApiOverwriteDto(
+                                one.path().toString(), raw(one.device()), raw(one.configured()), raw(one.next())))));
     }
 
     /** The destructive effects of a valid change set; null for none. */
@@ -330,15 +341,16 @@ public final class Changes {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 
-    private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {
+    private List<TargetResult> await(Context ctx, Principal principal, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
         Duration left = options.undoIfRefused() ? Duration.ZERO : wait; // undoneIfRefused has waited
-        BackendService.Awaited awaited = backends.await(result, left, null);
+        BackendResults.Awaited awaited = backends.results().await(result, left, null);
+        List<TargetResult> shown = backends.results().shownTo(principal, awaited.results());
         awaited.refusal().ifPresent(refused -> {
             throw new ProblemException(
-                    Problems.of(refused).with("targets", targets(result, false, Optional.of(awaited.results()))));
+                    Problems.of(refused).with("targets", targets(result, false, Optional.of(shown))));
         });
-        return awaited.results();
+        return shown;
     }
 
     private List<ApiTargetChangeDto> targets(

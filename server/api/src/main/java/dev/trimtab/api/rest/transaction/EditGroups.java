@@ -36,7 +36,7 @@ final class EditGroups {
             }
             for (ApiEditDto edit : target.editsOrEmpty()) {
                 Path path = Path.parse(edit.path());
-                var kind = new ApiEditDto(withoutKeys(path), edit.before(), edit.after(), edit.service());
+                var kind = new ApiEditDto(withoutKeys(path), edit.before(), edit.after(), null, edit.service());
                 groups.computeIfAbsent(kind, _ -> new Group(edit, path)).add(target.target(), path);
             }
         }
@@ -77,7 +77,7 @@ final class EditGroups {
         }
 
         ApiEditGroupDto dto() {
-            var edit = new ApiEditDto(new Path(pattern).toString(), first.before(), first.after(), first.service());
+            var edit = new ApiEditDto(new Path(pattern).toString(), first.before(), first.after(), null, first.service());
             return new ApiEditGroupDto(edit, count, List.copyOf(targets));
         }
     }

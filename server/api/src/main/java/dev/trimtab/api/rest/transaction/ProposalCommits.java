@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Commits a proposal in its reviewer's name. */
 record ProposalCommits(ChangeRequests requests, Changes changes) {
     private static final WriteOptions DRY_RUN =
-            new WriteOptions("", "", true, false, false, Optional.empty(), false, null, () -> false);
+            new WriteOptions("", "", true, false, false, Optional.empty(), false, false, null, () -> false);
 
     void commit(Call<?> call, View view) {
         ChangeRequest request = view.request();

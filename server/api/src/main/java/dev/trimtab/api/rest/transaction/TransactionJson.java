@@ -150,8 +150,8 @@ public record TransactionJson(Backends backends, PastService past) {
     private static ApiEditDto edit(Edit edit, boolean isOfService) {
         String path = edit.path().toString();
         return switch (edit) {
-            case Edit.Put put -> new ApiEditDto(path, raw(put.before()), raw(put.json()), nullIfFalse(isOfService));
-            case Edit.Delete delete -> new ApiEditDto(path, raw(delete.before()), null, nullIfFalse(isOfService));
+            case Edit.Put put -> new ApiEditDto(path, raw(put.before()), raw(put.json()), null, nullIfFalse(isOfService));
+            case Edit.Delete delete -> new ApiEditDto(path, raw(delete.before()), null, null, nullIfFalse(isOfService));
         };
     }
 

@@ -7,10 +7,11 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.BackendCorrections;
 import dev.trimtab.southbound.BackendService;
 import dev.trimtab.southbound.Backends;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * {@code POST /sdcore/synchronize/{service}}: gives the backends of the caller's enterprises their configuration again.
@@ -33,8 +34,20 @@ public record RocSynchronize(ReadService reads, Backends backends, BackendServic
         if (driven.isEmpty()) {
             throw new Failure.FailedPrecondition("none of your enterprises has a backend").asException();
         }
-        driven.forEach(target -> backendService.correct(principal, target, false, BackendService.Access.UNDECIDED));
-        String names = driven.stream().map(TargetId::value).collect(Collectors.joining(", "));
-        return new AetherSynchronizationDto("synchronization has begun for " + names);
+        List<String> begun = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
+        for (TargetId target : driven) {
+            var done = backendService.corrections().correct(principal, target, BackendCorrections.Request.OF_MANY);
+            String skipped = BackendCorrections.skipped(target, done.holds());
+            if (skipped.isEmpty()) {
+                begun.add(target.value());
+            } else {
+                sentences.add(target + ": " + skipped);
+            }
+        }
+        if (!begun.isEmpty()) {
+            sentences.addFirst("synchronization has begun for " + String.join(", ", begun));
+        }
+        return new AetherSynchronizationDto(String.join(". ", sentences));
     }
 }

@@ -59,7 +59,7 @@ public final class LoopCommands implements FeatureCommands {
 
         Declaration commit = loops.verb("commit", "Commits a proposal in your name.");
         var committed = proposal(commit);
-        commit.changesWithoutAsking(_ -> Call.of(ReviewsApi.COMMIT_CHANGE_SET, committed.get()));
+        commit.changes(_ -> Call.of(ReviewsApi.COMMIT_CHANGE_SET, committed.get()));
 
         Declaration discard = loops.verb("discard", "Discards a proposal.");
         var discarded = proposal(discard);

@@ -1,0 +1,224 @@
+package dev.trimtab.southbound;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.BackendDrift.VisibleDrift;
+import dev.trimtab.southbound.backend.ReadOnlyBackend;
+import dev.trimtab.southbound.drift.CorrectionPlan;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.state.StateReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans and requests corrections, which give backends their configuration again. That needs the right to change all of it. Thread-safe. */
+public record BackendCorrections(Backends backends, ReadService reads, TransactionService transactions) {
+    private static final String UNREAD =
+            "the backend cannot be read now, so it is not known whom a correction would give access again. Wait for it, or accept that with --restore-access";
+
+    /** What a correction after a restore does with the access that the backend has taken away. */
+    public enum Access {
+        UNDECIDED,
+        RESTORE,
+        WITHHOLD
+    }
+
+    /**
+     * What a caller asks for.
+     *
+     * @param backend the name of one; empty for all
+     * @param freesValues whether pools may hand out again what the backends used at a restore
+     * @param isOfMany whether the caller has not named the target. Only the holds after a restore or after observing end then
+     */
+    public record Request(
+            String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
+        public static final Request OF_MANY = new Request("", false, Access.UNDECIDED, false, true);
+    }
+
+    /** A held backend. The correction skips it unless it {@code ends} the hold. */
+    public record Held(String backend, String since, boolean ends) {}
+
+    /** @param withheld the access that was taken away in the configuration too */
+    public record Requested(List<Held> holds, List<Path> withheld) {}
+
+    /**
+     * What a correction would do.
+     *
+     * @param revoked the access that it gives again, unless the request withholds that
+     * @param effects of the changes that wait for an adapter
+     * @param refusal why the request would be refused; empty if it would not
+     */
+    public record Plan(
+            List<VisibleDrift> drift,
+            List<Held> holds,
+            List<Path> revoked,
+            List<DestructiveEffect> effects,
+            boolean deletesMost,
+            String refusal) {}
+
+    /** Reads the backends, and changes nothing. */
+    public Plan plan(Principal principal, TargetId target, Request request) {
+        VisibleTarget visible = correctable(principal, target);
+        TargetSnapshot present = visible.view().snapshot();
+        List<Held> holds = holds(target, request);
+        List<BackendController> chosen = chosen(target, request, holds);
+        List<CorrectionPlan> plans =
+                chosen.stream().map(one -> one.correctionPlan(present)).toList();
+        boolean deletesMost = plans.stream().anyMatch(CorrectionPlan::deletesMost);
+        Optional<List<Path>> revoked = revocations(visible, chosen).map(all -> entries(visible, all));
+        String refusal = "";
+        if (deletesMost && !request.mayDeleteMost()) {
+            refusal = Observed.Compared.tooManyDeletes(target);
+        } else if (asksForAccess(request, chosen) && revoked.isEmpty()) {
+            refusal = UNREAD;
+        } else if (asksForAccess(request, chosen) && request.access() == Access.UNDECIDED) {
+            refusal = revoked.filter(all -> !all.isEmpty()).map(BackendCorrections::undecided).orElse("");
+        }
+        return new Plan(
+                BackendDrift.visible(
+                        visible, plans.stream().map(CorrectionPlan::checked).toList()),
+                holds,
+                revoked.orElse(List.of()),
+                chosen.stream()
+                        .flatMap(one -> BackendEffects.ofWaiting(one, present).stream())
+                        .filter(effect -> visible.visibility().seesAllOf(effect.path()))
+                        .toList(),
+                deletesMost,
+                refusal);
+    }
+
+    /** A backend that is away is corrected when it is back. */
+    public Requested correct(Principal principal, TargetId target, Request request) {
+        VisibleTarget visible = correctable(principal, target);
+        List<Held> holds = holds(target, request);
+        List<BackendController> chosen = chosen(target, request, holds);
+        if (!request.mayDeleteMost()
+                && chosen.stream()
+                        .filter(one -> one.connection().exclusive() && one.isDevice())
+                        .anyMatch(one -> one.correctionPlan(visible.view().snapshot()).deletesMost())) {
+            throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();
+        }
+        List<Path> withheld =
+                asksForAccess(request, chosen) ? withhold(principal, visible, request, chosen) : List.of();
+        backends.correct(principal, target, chosen::contains, request);
+        return new Requested(holds, withheld);
+    }
+
+    /** Names the backends that a correction skips; empty for none. */
+    public static String skipped(TargetId target, List<Held> holds) {
+        return holds.stream()
+                .filter(one -> !one.ends())
+                .map(one -> (one.backend().equals(BackendId.DEFAULT) ? "its backend" : "the backend " + one.backend())
+                        + " is skipped, because it is held since " + one.since() + "; see 'trimtab drift " + target
+                        + " --correct --dry-run'")
+                .collect(Collectors.joining("; "));
+    }
+
+    /** The SIM cards and accounts that a correction would give access again, by the last comparison. */
+    public List<Path> lastRevoked(Principal principal, TargetId target) {
+        List<Revocation> all = backends.of(target).stream()
+                .flatMap(backend -> backend.watch().stream())
+                .flatMap(watch -> watch.revocations().stream())
+                .toList();
+        return all.isEmpty() ? List.of() : entries(reads.read(principal, Action.READ, target), all);
+    }
+
+    private VisibleTarget correctable(Principal principal, TargetId target) {
+        VisibleTarget visible = reads.readToChangeAll(principal, target);
+        backends.require(target);
+        if (backends.isObserved(target)) {
+            throw ReadOnlyBackend.refusal(target);
+        }
+        return visible;
+    }
+
+    private Stream<BackendController> named(TargetId target, Request request) {
+        return request.backend().isEmpty()
+                ? backends.of(target).stream()
+                : backends.one(target, request.backend()).stream();
+    }
+
+    private List<Held> holds(TargetId target, Request request) {
+        return named(target, request)
+                .flatMap(one -> one.hold().reason().stream()
+                        .map(why -> new Held(one.id().name(), why.event(), why.endsOnRequest(request.isOfMany()))))
+                .toList();
+    }
+
+    private List<BackendController> chosen(TargetId target, Request request, List<Held> holds) {
+        return named(target, request)
+                .filter(one -> holds.stream()
+                        .noneMatch(held -> held.backend().equals(one.id().name()) && !held.ends()))
+                .toList();
+    }
+
+    private static boolean asksForAccess(Request request, List<BackendController> chosen) {
+        return request.access() == Access.WITHHOLD
+                || (request.access() == Access.UNDECIDED
+                        && chosen.stream().anyMatch(BackendController::isHeldAfterRestore));
+    }
+
+    /** Read now from the backends that a restore holds, or from all if it holds none. Empty if one could not be read. */
+    private static Optional<List<Revocation>> revocations(VisibleTarget visible, List<BackendController> chosen) {
+        List<BackendController> held =
+                chosen.stream().filter(BackendController::isHeldAfterRestore).toList();
+        List<Optional<List<Revocation>>> all = (held.isEmpty() ? chosen : held)
+                .stream()
+                        .map(one -> one.drivers()
+                                .flatMap(drivers -> drivers.revocations(visible.view().snapshot())))
+                        .toList();
+        return all.stream().anyMatch(Optional::isEmpty)
+                ? Optional.empty()
+                : Optional.of(all.stream()
+                        .flatMap(one -> one.orElseThrow().stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static List<Path> entries(VisibleTarget visible, List<Revocation> all) {
+        return all.stream()
+                .map(Revocation::entry)
+                .distinct()
+                .filter(visible.visibility()::visible)
+                .toList();
+    }
+
+    private static String undecided(List<Path> revoked) {
+        return "a correction would give access again to " + StateReport.listed(revoked)
+                + ". Leave that out with --withhold-access, which takes it away in the configuration too, or allow it with --restore-access";
+    }
+
+    private List<Path> withhold(Principal principal, VisibleTarget visible, Request request, List<BackendController> chosen) {
+        TargetId target = visible.view().snapshot().target();
+        List<Revocation> revoked = revocations(visible, chosen)
+                .orElseThrow(() -> new Failure.FailedPrecondition(UNREAD).asException());
+        List<Path> named = entries(visible, revoked);
+        if (revoked.isEmpty()) {
+            return named;
+        }
+        if (request.access() == Access.UNDECIDED) {
+            throw new Failure.FailedPrecondition(undecided(named)).asException();
+        }
+        transactions.commit(new Command(
+                principal,
+                revoked.stream().map(one -> one.operation(target)).toList(),
+                "access that the backend had taken away is withheld",
+                "",
+                Map.of(target, visible.revision()),
+                false));
+        return named;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.trimtab.southbound;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.ReportedDrift;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows the drift of a target's backends, as far as a principal may read it. Thread-safe. */
+public record BackendDrift(Backends backends, ReadService reads) {
+    /**
+     * The comparison of one backend, as one principal may see it.
+     *
+     * @param checked empty if it could not be compared
+     * @param reason why it, or a part of it, could not
+     * @param isCut whether there are more differences than are listed
+     * @param defaults the JSON of each default that is in use where the backend has a value
+     */
+    public record VisibleDrift(
+            String backend,
+            Optional<Instant> checked,
+            String reason,
+            List<Edit> edits,
+            boolean isCut,
+            List<Edit> additions,
+            List<Path> unknown,
+            Map<Path, String> defaults) {}
+
+    /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */
+    public List<VisibleDrift> compare(Principal principal, TargetId target) {
+        return visible(reads.read(principal, Action.READ, target), backends.drift(target));
+    }
+
+    /** The results of the last comparisons, which asks no backend. */
+    public List<VisibleDrift> last(Principal principal, TargetId target) {
+        return visible(reads.read(principal, Action.READ, target), backends.lastDrift(target));
+    }
+
+    static List<VisibleDrift> visible(VisibleTarget visible, List<Checked> all) {
+        Visibility visibility = visible.visibility();
+        return all.stream()
+                .map(one -> {
+                    Drift found = one.drift().orElse(new Drift(Instant.EPOCH, List.of(), 0));
+                    return new VisibleDrift(
+                            one.backend(),
+                            one.drift().map(Drift::checked),
+                            visible.isWhole() ? visible.view().snapshot().masked(one.reason()) : "",
+                            Stream.concat(
+                                            VisibleEdits.told(visible.model(), found.edits(), visibility).stream(),
+                                            found.unfit().stream().filter(edit -> isShown(visible, edit)))
+                                    .toList(),
+                            found.count() > found.edits().size() + found.unfit().size(),
+                            VisibleEdits.told(visible.model(), found.additions(), visibility),
+                            found.unknown().stream().filter(visibility::visible).toList(),
+                            defaults(visible, found));
+                })
+                .toList();
+    }
+
+    /** A value that does not fit the model can be neither cut nor masked. */
+    private static boolean isShown(VisibleTarget visible, Edit unfit) {
+        SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
+        return visible.isWhole()
+                && visible.visibility().visible(unfit.path())
+                && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
+    }
+
+    private static Map<Path, String> defaults(VisibleTarget visible, Drift found) {
+        return found.edits().stream()
+                .filter(edit -> edit instanceof Edit.Delete)
+                .filter(edit -> Nodes.instance(visible.model(), edit.path())
+                        .filter(at -> !at.schema().defaults().isEmpty() && !at.schema().hasSecrets())
+                        .isPresent())
+                .flatMap(edit -> visible.find(edit.path(), Content.CONFIG, true).stream())
+                .collect(Collectors.toMap(
+                        leaf -> leaf.instance().path(),
+                        leaf -> JsonWriter.text(leaf.instance().schema(), leaf.node()),
+                        (first, _) -> first));
+    }
+}

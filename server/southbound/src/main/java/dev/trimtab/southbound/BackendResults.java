@@ -1,0 +1,158 @@
+package dev.trimtab.southbound;
+
+import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.StateReport;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for the backends' answers to transactions. Thread-safe. */
+public record BackendResults(Backends backends, ReadService reads, TransactionService transactions) {
+    private static final Duration RETRY_POLL = Duration.ofMillis(50);
+
+    /**
+     * The results that a transaction's backends gave in time.
+     *
+     * @param isComplete whether every target with a backend has a result
+     */
+    public record Awaited(List<TargetResult> results, boolean isComplete) {
+        /** The failure to tell if a backend has refused. */
+        public Optional<Failure.Refused> refusal() {
+            return results.stream()
+                    .filter(TargetResult::wasRefused)
+                    .findFirst()
+                    .map(result -> new Failure.Refused(result.target(), result.index(), result.message(), 0));
+        }
+    }
+
+    /**
+     * Waits for the backends of a transaction. When the server stops, the wait ends without results; the transaction stays committed.
+     *
+     * @param undoing who wants the whole transaction undone if a backend refuses it; null if it is to stay
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} when it was to be undone
+     */
+    public Awaited await(CommitResult commit, Duration wait, @Nullable Principal undoing) {
+        Map<TargetId, Revision> revisions = new HashMap<>(commit.revisions());
+        revisions.putAll(commit.hidden());
+        List<TargetResult> results;
+        try {
+            results = backends.awaitResults(commit.index(), revisions, wait);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Awaited(new HiddenResults(commit).of(List.of(), revisions.keySet()), false);
+        }
+        Set<TargetId> missing = new HashSet<>(Sets.filter(revisions.keySet(), backends::drives));
+        results.forEach(result -> missing.remove(result.target()));
+        List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
+        for (TargetResult result : shown) {
+            if (undoing != null && result.wasRefused()) {
+                throw transactions.rollbacks().undo(undoing, result).asException();
+            }
+        }
+        return new Awaited(shown, missing.isEmpty());
+    }
+
+    /** Only a reader of the whole target is told where a change has overwritten something. */
+    public List<TargetResult> shownTo(Principal reader, List<TargetResult> results) {
+        return results.stream()
+                .map(result -> {
+                    int start = result.message().indexOf(TargetResult.OVERWRITTEN);
+                    Optional<VisibleTarget> target = start < 0
+                            ? Optional.empty()
+                            : reads.find(reader, Action.READ, result.target()).filter(VisibleTarget::isWhole);
+                    return start < 0
+                            ? result
+                            : result.saying(target.map(whole -> BackendPreviews.masked(whole, result.message()))
+                                    .orElse(result.message().substring(0, start) + TargetResult.OVERWRITTEN));
+                })
+                .toList();
+    }
+
+    /**
+     * Waits for the present revisions of the targets that a command has named and not changed.
+     *
+     * @return the results that are no success: pending, refused, or different still
+     */
+    public List<TargetResult> awaitUnchanged(Principal principal, CommitResult commit, Duration wait) {
+        long end = System.nanoTime() + wait.toNanos();
+        return commit.named().stream()
+                .filter(target -> !commit.targets().containsKey(target) && backends.drives(target))
+                .sorted()
+                .flatMap(target -> reads.find(principal, Action.READ, target).stream())
+                .filter(target -> target.view().snapshot().transaction() > 0)
+                .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
+                .map(this::asOfNow)
+                .filter(result -> switch (result.status()) {
+                    case PENDING, REFUSED -> true;
+                    case DIFFERS ->
+                        backends.drift(result.target()).stream()
+                                .anyMatch(one -> one.drift().isEmpty() || one.count() > 0);
+                    case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
+                })
+                .toList();
+    }
+
+    /** The last transaction may have arrived while an earlier one is refused, or before the backend has drifted. */
+    private TargetResult asOfNow(TargetResult last) {
+        TargetId target = last.target();
+        boolean isRefusing = any(target, StateReport::hasRefused);
+        if (last.status() != TargetResult.Status.APPLIED || !(isRefusing || any(target, StateReport::differs))) {
+            return last;
+        }
+        return new TargetResult(
+                target,
+                last.index(),
+                last.revision(),
+                isRefusing ? TargetResult.Status.REFUSED : TargetResult.Status.DIFFERS,
+                last.time(),
+                isRefusing
+                        ? "an earlier change is still refused; see 'trimtab targets " + target + "'"
+                        : "the backend has drifted; see 'trimtab drift " + target + "'");
+    }
+
+    /** The transaction may be somebody else's, so its reason is for readers of the whole target. */
+    private TargetResult awaitPresent(VisibleTarget target, Duration wait) {
+        TargetSnapshot now = target.view().snapshot();
+        var last = new CommitResult(
+                now.transaction(),
+                now.time(),
+                Map.of(now.target(), new TargetChange(now.model().id(), now.revision(), List.of())));
+        long end = System.nanoTime() + wait.toNanos();
+        Awaited awaited = await(last, wait, null);
+        // A refusal that is being retried may be out of date.
+        while (awaited.results().stream().anyMatch(one -> one.wasRefused() && !one.isIsolated())
+                && !any(now.target(), StateReport::hasRefused)
+                && end - System.nanoTime() > 0) {
+            Uninterruptibles.sleepUninterruptibly(RETRY_POLL);
+            awaited = await(last, Duration.ofNanos(end - System.nanoTime()), null);
+        }
+        return awaited.results().stream()
+                .findFirst()
+                .map(result -> target.isWhole() ? result.saying(now.masked(result.message())) : result.saying(""))
+                .orElse(new TargetResult(
+                        now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
+    }
+
+    private boolean any(TargetId target, Predicate<StateReport> holds) {
+        return backends.of(target).stream().map(BackendController::report).anyMatch(holds);
+    }
+}

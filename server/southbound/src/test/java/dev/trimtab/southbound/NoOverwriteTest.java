@@ -1,0 +1,184 @@
+package dev.trimtab.southbound;
+
+import static dev.trimtab.southbound.ConfiguredRouter.PORT;
+import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
+import static dev.trimtab.southbound.ConfiguredRouter.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.core.authz.PathRule;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.MigrationNote;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.driver.BackendPreview.Conflict;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Changes that meet a colleague's value at a device. */
+class NoOverwriteTest {
+    private static final String MTU = PORT + "/mtu";
+
+    private final ConfiguredRouter router = new ConfiguredRouter("report");
+
+    @BeforeEach
+    void importTheDevice() {
+        router.importAll();
+    }
+
+    @AfterEach
+    void close() {
+        router.close();
+    }
+
+    private static Command command(String key, Operation operation) {
+        return new Command(TestServer.ADMIN, List.of(operation), "", key, Map.of(), false).withNoOverwrite(true);
+    }
+
+    private CommitResult commit(Command command) {
+        return router.delivered(router.server.service().commit(command));
+    }
+
+    private void assertRefused(Command command, String... parts) {
+        long before = router.server.store().lastIndex();
+        assertThatThrownBy(() -> commit(command))
+                .isInstanceOfSatisfying(
+                        FailureException.class,
+                        e -> assertThat(e.failure()).isInstanceOf(Failure.FailedPrecondition.class))
+                .hasMessageContainingAll(parts);
+        assertThat(router.server.store().lastIndex()).isEqualTo(before);
+    }
+
+    private BackendService serviceOfReaderOf(String path) {
+        var rights = new PolicyDecision(List.of(new PathRule(PathRule.Effect.ALLOW, Path.parse(path))));
+        var reads = new ReadService(router.server.targets(), (_, _, _) -> rights);
+        return new BackendService(router.southbound, reads, router.server.service());
+    }
+
+    private List<BackendPreview> previews(BackendService service, Operation operation) {
+        CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation)));
+        return service.previews().of(TestServer.ADMIN, ROUTER, dryRun.targets(), false);
+    }
+
+    @Test
+    void onlyAChangeThatMeetsAnotherValueIsRefused() {
+        router.device().configure(MTU, "1400");
+
+        assertRefused(command("", update(MTU, "9000")), MTU, "1400", "1500", "9000");
+        assertRefused(command("", update(MTU, "9000")).asDryRun(), MTU, "1400");
+        assertThat(commit(command("", update("/net/host", "'r9'"))).index()).isPositive();
+        assertThat(router.device().configuration()).contains("1400", "r9");
+    }
+
+    @Test
+    void undoIsRefusedToo() {
+        CommitResult change = router.set(MTU, "9000");
+        router.device().configure(MTU, "1400");
+        var undo = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false).withNoOverwrite(true);
+
+        assertThatThrownBy(() -> router.server.service().rollbacks().rollBack(undo, () -> false))
+                .hasMessageContainingAll(MTU, "1400");
+    }
+
+    @Test
+    void repeatedRequestGetsItsFirstAnswerWhileTheDeviceIsAway() {
+        CommitResult first = commit(command("once", update(MTU, "9000")));
+        router.away();
+
+        assertThat(commit(command("once", update(MTU, "9000"))).index()).isEqualTo(first.index());
+        assertRefused(command("twice", update(MTU, "1280")), "it is not known what this overwrites");
+    }
+
+    @Test
+    void heldDeviceIsNotKnown() {
+        router.setting("address", "'second'");
+        router.awaitState("held");
+
+        assertRefused(command("", update(MTU, "9000")), "the backend is held");
+    }
+
+    @Test
+    void refusalShowsNoSecret() {
+        router.mark("/net/host");
+        router.device().configure("/net/host", "\"theirs\"");
+
+        assertThatThrownBy(() -> commit(command("", update("/net/host", "'mine'"))))
+                .hasMessageContaining("/net/host")
+                .hasMessageNotContainingAny("theirs", "mine", "r1");
+    }
+
+    @Test
+    void previewHasTheConflictsThatItsReaderMayRead() {
+        router.device().configure(MTU, "1400");
+        var conflict = new Conflict(Path.parse(MTU), "1400", "1500", "9000");
+
+        assertThat(previews(router.service(), update(MTU, "9000")))
+                .flatMap(BackendPreview::conflicts)
+                .containsExactly(conflict);
+        assertThat(previews(serviceOfReaderOf(PORT), update(MTU, "9000")))
+                .flatMap(BackendPreview::conflicts)
+                .containsExactly(conflict);
+        assertThat(previews(serviceOfReaderOf("/net/host"), update(MTU, "9000")).toString())
+                .contains("may not read")
+                .doesNotContain("mtu", "1400");
+    }
+
+    @Test
+    void resultNamesWhatWasOverwrittenToAReaderOfTheWholeTarget() {
+        router.device().configure(MTU, "1400");
+        List<TargetResult> results = List.of(router.result(router.set(MTU, "9000")));
+
+        assertThat(router.service().results().shownTo(TestServer.ADMIN, results).getFirst().message())
+                .isEqualTo(TargetResult.OVERWRITTEN + " at " + MTU);
+        assertThat(serviceOfReaderOf("/net/host").results().shownTo(TestServer.ADMIN, results).getFirst().message())
+                .isEqualTo(TargetResult.OVERWRITTEN);
+    }
+
+    @Test
+    void previewSaysWhatAChangeWaitsBehindAndWhy() {
+        router.device().failNext(new BackendRefusedException("too large"));
+        CommitResult refused = router.set(MTU, "9999");
+
+        assertThat(previews(router.service(), update("/net/host", "'r9'")).toString())
+                .contains("waits behind transaction " + refused.index(), "too large");
+        assertThat(previews(serviceOfReaderOf("/net/host"), update("/net/host", "'r9'")))
+                .isEmpty();
+    }
+
+    @Test
+    void previewOfAMigrationNamesLostValuesAndTheHold() {
+        router.setting("exclusive", "true");
+        var lost = new Migrated(
+                new ModelId("net", "1.0.0"),
+                "{}",
+                List.of(MigrationNote.lost(Path.parse("/net/rule"), "[]", "the new model lacks it")),
+                List.of(),
+                false);
+        var change = new TargetChange(new ModelId("net", "3.0.0"), new Revision(9), List.of(), Optional.of(lost));
+
+        await().untilAsserted(() -> assertThat(router.service()
+                        .previews()
+                        .of(TestServer.ADMIN, ROUTER, Map.of(ROUTER, change), false)
+                        .toString())
+                .contains("the device loses the values", "is held afterwards"));
+    }
+}
