@@ -331,6 +331,48 @@ class CommandsTest {
     }
 
     @Test
+    void planOfACorrectionNamesItsEffectsAndItsRefusal() {
+        server.answer("POST /api/v1/targets/acme/drift/correct?backend=lab&dry-run=true", 202, """
+            {"target": "acme", "refusal": "it deletes most", "deletes-most": true,
+             "holds": [{"backend": "lab", "since": "the restore", "ends": true}],
+             "drift": {"known": true, "checked": "2026-12-17T10:00:00Z",
+              "edits": [{"path": "/mtu", "before": 1400, "default": 1500}]}}\
+            """).answer("POST /api/v1/targets/acme/drift/correct?delete-most=true", 202, "{\"target\": \"acme\"}");
+
+        assertThat(place.run("drift", "acme", "--correct", "--backend", "lab", "--dry-run"))
+                .isEqualTo(new CommandRun(1, """
+                    PATH  BACKEND HAS  INTENDED
+                    /mtu  1400         1500 (the default)
+                    compared at 2026-12-17T10:00:00Z
+                    nodes that the correction overwrites: 0; that it deletes: 1
+                    it ends the hold of acme at lab, which began with the restore
+                    it would be refused: it deletes most
+                    """, ""));
+        assertThat(place.run("drift", "acme", "--correct", "--delete-most").code())
+                .isZero();
+        assertThat(place.run("drift", "acme", "--delete-most").err()).contains("needs --correct");
+    }
+
+    @Test
+    void dryRunFailsIfABackendWouldRefuseAndAnOverwriteDoesNot() {
+        server.answer("POST /api/v1/transactions/7/rollback?dry-run=true&no-overwrite=true", 200, """
+            {"changed": true, "targets": [], "previews": [
+             {"target": "acme", "backend": "default", "system": "", "outcome": "refused", "text": "no room"}]}\
+            """).answer("POST /api/v1/transactions/8/rollback", 201, """
+            {"changed": true, "transaction": 9, "targets": [
+             {"target": "acme", "revision": 5, "status": "applied", "reason": "it has overwritten /mtu"}]}\
+            """);
+
+        var planned = place.run("undo", "7", "--no-overwrite", "--dry-run");
+        var made = place.run("undo", "8", "--wait", "5");
+
+        assertThat(planned.out()).contains("would refuse it", "no room");
+        assertThat(planned.code()).isEqualTo(1);
+        assertThat(made.out()).contains("applied: it has overwritten /mtu");
+        assertThat(made.code()).isZero();
+    }
+
+    @Test
     void driftOfManyTargetsIsReadInPagesAndGrouped() {
         String differs =
                 "{'target':'%s','outcome':'differs','drift':{'known':true,'edits':[{'path':'/mtu','before':9000,'after':1500}]}}";

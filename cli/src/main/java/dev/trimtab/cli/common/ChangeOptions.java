@@ -72,7 +72,7 @@ public final class ChangeOptions extends Arguments {
 
     /** Whether an option is given that only makes sense for a single transaction. */
     public boolean isOfOneTransaction() {
-        return waits() || confirmSeconds.get() > 0 || proposes.get();
+        return waits() || confirmSeconds.get() > 0 || proposes.get() || noOverwrite.get();
     }
 
     /** The request with the comment and an idempotency key. */

@@ -341,7 +341,8 @@ public final class BackendController implements Controller {
 
     /** Does not block. */
     boolean isDevice() {
-        return connection.adapter() == null && !mayBeAdapter();
+        return connection.adapter() == null
+                && drivers().filter(Drivers::isAdapter).isEmpty();
     }
 
     /** False if it is known to drive a device. Does not block. */

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -107,13 +108,14 @@ final class BackendEffects implements EffectSource {
         if (change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(present.model(), edit))) {
             return unknown("the change has secrets that a dry run does not show");
         }
-        if (!backend.isDevice()) {
-            return driftInTheWay(backend, change, present);
-        }
-        if (ManagementPolicy.of(backend.connection()).writesUnread()) {
+        if (backend.isDevice() && ManagementPolicy.of(backend.connection()).writesUnread()) {
             return unknown("the device is not read, since read-back is off");
         }
-        return backend.previews(change, present).stream()
+        Optional<List<BackendPreview>> planned = backend.drivers().flatMap(one -> one.planned(change, present));
+        if (planned.isEmpty()) {
+            return driftInTheWay(backend, change, present);
+        }
+        return planned.get().stream()
                 .flatMap(preview -> preview.outcome() == BackendPreview.Outcome.CHANGE
                         ? preview.conflicts().stream().map(one -> new Overwrite(one.path(), BackendPreviews.values(one)))
                         : unknown(preview.text()).stream())

@@ -51,8 +51,10 @@ public record BackendPreviews(Backends backends, ReadService reads) {
         }
         if (!reader.isWhole()) {
             return backends.of(target).stream()
-                    .filter(BackendController::isDevice)
-                    .flatMap(device -> device.previews(change, reader.view().snapshot()).stream())
+                    .filter(one -> change.migrated().isEmpty() && !one.hold().isOn() && !one.connection().isObserved())
+                    .flatMap(one -> one.drivers().stream())
+                    .flatMap(drivers -> drivers.planned(change, reader.view().snapshot()).stream())
+                    .flatMap(List::stream)
                     .filter(one -> !one.conflicts().isEmpty())
                     .map(one -> onlyConflicts(reader, one))
                     .toList();

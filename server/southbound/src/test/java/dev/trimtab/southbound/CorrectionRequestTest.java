@@ -124,5 +124,9 @@ class CorrectionRequestTest {
                         .data(stored, List.of(Path.parse("/net/port/enabled")), AnswerSource.From.STORE)
                         .gap())
                 .contains("in place of defaults");
+
+        correct(BY_NAME);
+        await().until(() -> router.drift().isEmpty());
+        assertThat(router.device().configuration()).containsOnlyOnce("enabled");
     }
 }

@@ -24,6 +24,7 @@ import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.BackendPreview.Conflict;
@@ -87,6 +88,15 @@ class NoOverwriteTest {
         assertRefused(command("", update(MTU, "9000")).asDryRun(), MTU, "1400");
         assertThat(commit(command("", update("/net/host", "'r9'"))).index()).isPositive();
         assertThat(router.device().configuration()).contains("1400", "r9");
+    }
+
+    @Test
+    void deviceThatOffersTrialsIsCheckedAlike() {
+        router.device().features = new Backend.Features(false, true);
+        router.device().configure(PORT + "/text", "\"theirs\"");
+
+        assertRefused(command("", update(PORT + "/text", "'mine'")), "theirs");
+        assertThat(commit(command("", update(MTU, "9000"))).index()).isPositive();
     }
 
     @Test

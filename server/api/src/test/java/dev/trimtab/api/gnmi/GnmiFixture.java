@@ -150,6 +150,10 @@ final class GnmiFixture implements AutoCloseable {
                 (action == Action.WRITE || action == Action.PROPOSE)
                         ? PolicyDecision.NOTHING
                         : PolicyDecision.EVERYTHING;
+            case "writer" ->
+                action == Action.WRITE
+                        ? PolicyDecision.EVERYTHING
+                        : new PolicyDecision(List.of(new PathRule(PathRule.Effect.ALLOW, Path.parse("/box/size"))));
             case "partial" ->
                 new PolicyDecision(List.of(
                         new PathRule(PathRule.Effect.ALLOW, Path.ROOT),

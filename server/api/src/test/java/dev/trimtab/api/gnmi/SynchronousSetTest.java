@@ -3,11 +3,15 @@ package dev.trimtab.api.gnmi;
 import static dev.trimtab.api.gnmi.GnmiClient.json;
 import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.v1.Edit;
 import dev.trimtab.proto.v1.SetOptions;
@@ -40,6 +44,7 @@ class SynchronousSetTest {
     private static final class FakeBackend implements Backend {
         volatile String refusal = "";
         volatile boolean silent;
+        volatile String name = "";
 
         @Override
         public long session() {
@@ -63,7 +68,9 @@ class SynchronousSetTest {
 
         @Override
         public List<Reading> read(Path at) {
-            return List.of();
+            return name.isEmpty()
+                    ? List.of()
+                    : List.of(new Reading(Path.parse("/box/name"), new Value.Json(('"' + name + '"').getBytes(UTF_8), true)));
         }
 
         private static void await() {
@@ -120,12 +127,34 @@ class SynchronousSetTest {
         SetOutcome outcome = outcome(set("/box/name", "\"a\"", SYNCHRONOUS));
 
         assertThat(outcome.getTransaction()).isPositive();
-        assertThat(outcome.getTargetsList())
-                .containsExactly(TargetOutcome.newBuilder()
-                        .setTarget(target)
-                        .setRevision(1)
-                        .setStatus(TargetOutcome.Status.STATUS_NOT_VERIFIED) // this backend shows nothing
-                        .build());
+        assertThat(outcome.getTargetsList()).singleElement().satisfies(one -> {
+            assertThat(one.getTarget()).isEqualTo(target);
+            assertThat(one.getRevision()).isEqualTo(1);
+            assertThat(one.getStatus()).isEqualTo(TargetOutcome.Status.STATUS_NOT_VERIFIED); // it shows nothing
+            assertThat(one.getMessage()).contains("/box/name");
+        });
+    }
+
+    @Test
+    void setThatMayNotOverwriteIsRefusedAndNamesOnlyWhatItsCallerMayRead() {
+        set("/box/name", "\"a\"", SYNCHRONOUS);
+        backend.name = "theirs";
+        var careful = SetOptions.newBuilder().setNoOverwrite(true);
+        SetRequest request = setRequest(target)
+                .addUpdate(json("/box/name", "\"b\""))
+                .addExtension(SetExtension.of(careful.build()))
+                .build();
+
+        assertThat(refused(Code.FAILED_PRECONDITION, () -> client.set(request))).contains("/box/name", "theirs");
+        try (GnmiClient blind = fixture.client(new Credentials.Basic("writer", "right"))) {
+            assertThat(refused(Code.FAILED_PRECONDITION, () -> blind.set(request)))
+                    .contains("may not read")
+                    .doesNotContain("/box/name", "theirs");
+        }
+        assertThat(client.read(target, "/box/name")).isEqualTo("\"a\"");
+
+        backend.name = "a";
+        assertThat(outcome(client.set(request)).getTransaction()).isPositive();
     }
 
     @Test

@@ -3,7 +3,13 @@ package dev.trimtab.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.CommitPorts;
+import dev.trimtab.core.transaction.EffectSource;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -13,6 +19,7 @@ import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +92,70 @@ class DriftTest {
     void backendIsGivenTheConfigurationAgain() {
         assertThat(rest.post(DRIFT + "/correct", "").status()).isEqualTo(202);
         assertThat(rest.corrected).contains(new TargetId("acme"));
+    }
+
+    @Test
+    void planOfACorrectionCorrectsNothingAndIsForThoseWhoMayCorrect() {
+        rest.corrected.clear();
+
+        assertThat(rest.post(DRIFT + "/correct?dry-run=true", "").json().has("drift"))
+                .isTrue();
+        assertThat(rest.post("/api/v1/drift/correct?selector=trimtab/name=acme&dry-run=true", "")
+                        .json()
+                        .at("/targets/0/outcome")
+                        .asText())
+                .isEqualTo("unchanged");
+        assertThat(rest.sendAs(RestFixture.basic("reader"), "POST", DRIFT + "/correct?dry-run=true", "")
+                        .status())
+                .isEqualTo(403);
+        assertThat(rest.post(DRIFT + "/correct?delete-most=maybe", "").status()).isEqualTo(400);
+        assertThat(rest.corrected).isEmpty();
+    }
+
+    @Test
+    void everyWayToWriteIsRefusedIfItMayNotOverwrite() {
+        long undone = rest.put(GOLD, "{'qci': 5}").json().path("transaction").asLong();
+        String operations =
+                "{'operations': [{'operation': 'update', 'target': 'acme', 'path': '/traffic-class[traffic-class-id=gold]/qci', 'value': 6}]}";
+        String set = "/api/v1/change-sets/"
+                + rest.post("/api/v1/change-sets", "{}").json().path("id").asText();
+        rest.post(set + "/operations", operations);
+        rest.platform.kernel().transactions().extend(CommitPorts.of(new OverwritingEverything()));
+
+        assertThat(List.of(
+                        rest.put(GOLD + "?no-overwrite=true", "{'qci': 6}"),
+                        rest.post("/api/v1/transactions?no-overwrite=true", operations),
+                        rest.post("/api/v1/transactions/" + undone + "/rollback?no-overwrite=true", ""),
+                        rest.post(set + "/commit?no-overwrite=true", "")))
+                .allSatisfy(answer -> {
+                    assertThat(answer.status()).as(answer.text()).isEqualTo(409);
+                    assertThat(answer.json().path("type").asText()).endsWith("failed-precondition");
+                    assertThat(answer.json().at("/conflicts/0/path").asText()).isEqualTo("/traffic-class");
+                });
+        assertThat(rest.get(GOLD).json().path("qci").asInt()).isEqualTo(5);
+        assertThat(rest.post(set + "/commit", "").status()).isEqualTo(201);
+    }
+
+    private static final class OverwritingEverything implements EffectSource {
+        @Override
+        public boolean mayHaveEffects(TargetId target) {
+            return false;
+        }
+
+        @Override
+        public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+            return List.of();
+        }
+
+        @Override
+        public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed) {
+            return List.of();
+        }
+
+        @Override
+        public List<Overwrite> overwrites(TargetId target, Map<TargetId, TargetChange> changes) {
+            return List.of(new Overwrite(Path.parse("/traffic-class"), "the device has another value"));
+        }
     }
 
     @Test

@@ -295,7 +295,6 @@ public final class TransactionService implements AutoCloseable {
     private void requireNoOverwrite(Command dryRun, BooleanSupplier abandoned) {
         CommitResult whole = attempt(dryRun, rights.check(dryRun), IdempotencyKey.NONE, abandoned, new Stopwatch())
                 .result();
-        whole.requireNoDenialBut(Check.LOCK);
         overwrites.require(dryRun, whole.targets());
     }
 

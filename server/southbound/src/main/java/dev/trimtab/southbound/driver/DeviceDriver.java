@@ -94,7 +94,7 @@ final class DeviceDriver implements Driver {
         return planner(context.state()).observe(configuration, false, last);
     }
 
-    private DevicePlanner planner(DeliveryState state) {
+    DevicePlanner planner(DeliveryState state) {
         return new DevicePlanner(state, new DeviceReads(context.id(), backend), term);
     }
 

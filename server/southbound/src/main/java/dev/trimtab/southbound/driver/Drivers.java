@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -60,13 +61,28 @@ public final class Drivers implements AutoCloseable {
         if (identity.session() != session) {
             identity = new Identity(session, SystemsBehind.areToldWith(Observation.modules(backend)));
         }
+        return isAdapter() ? adapter : device;
+    }
+
+    /** As far as the backend has told. Does not block. */
+    public boolean isAdapter() {
         Backend.Features features = backend.features();
         return identity.isAdapter()
-                        || context.connection().adapter() != null
-                        || features.hasEffects()
-                        || features.wantsEachTransaction()
-                ? adapter
-                : device;
+                || context.connection().adapter() != null
+                || features.hasEffects()
+                || features.wantsEachTransaction();
+    }
+
+    /** The preview from the plan alone, which does not try the change at the device; empty for an adapter. Blocks. */
+    public Optional<List<BackendPreview>> planned(TargetChange change, TargetSnapshot present) {
+        try {
+            return get() instanceof DeviceDriver
+                    ? Optional.of(
+                            new DevicePreview(device.planner(context.state()), change, present).all(_ -> List.of()))
+                    : Optional.empty();
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return Optional.of(List.of(BackendPreview.unknown(context.id(), String.valueOf(e.getMessage()))));
+        }
     }
 
     /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */
