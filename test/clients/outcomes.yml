@@ -13,6 +13,11 @@
       register: it
       failed_when: it is not failed or it.changed != item or 'not applied within 1 s' not in it.msg
 
+    - name: A change that may not overwrite fails where that is not known
+      trimtab.control.config: {target: dead, no_overwrite: true, operations: [{path: /system/hostname, value: other}]}
+      register: it
+      failed_when: it is not failed or it is changed or 'forbids overwriting' not in it.msg
+
     - name: Check mode foresees a refusal
       trimtab.control.config: &refused
         target: acme

@@ -57,7 +57,7 @@ def _operation(number: int, operation: Json, params: Json) -> Json:
 
 
 def _preview(module: Module, body: Json) -> Json:
-    answer = module.api.transact(body, dry_run=True, propose=module.params["propose"] or None).body
+    answer = module.api.transact(body, dry_run=True, **_flags(module, "propose", "no_overwrite")).body
     if not module._diff:
         answer["targets"] = [target | {"edits": []} for target in answer["targets"]]  # masking them costs requests
     preview: Json = module.secrets.mask(answer | {"groups": []})
@@ -107,7 +107,7 @@ def _preconditions(preview: Json) -> Json:
 
 def _commit(module: Module, body: Json, preview: Json) -> None:
     wait = 0 if module.params["propose"] else module.params["wait"]
-    flags = {name: True for name in ("propose", "undo_if_refused") if module.params[name]}
+    flags = _flags(module, "propose", "undo_if_refused", "no_overwrite")
     try:
         answer = module.write(lambda: module.api.transact(body | _preconditions(preview), wait, **flags)).body
     except RefusedError as refusal:
@@ -130,10 +130,14 @@ def _commit(module: Module, body: Json, preview: Json) -> None:
         outcome = ": ".join(_given(target, "target", "status", "reason").values())
         if target.get("status") in FAILED:
             failures.append(outcome)
-        elif target.get("status", "applied") != "applied":
+        elif target.get("status", "applied") != "applied" or "reason" in target:
             module.warn(outcome)
     if failures:
         raise TaskError(f"the configuration is stored, but was not applied within {wait} s: {summary(failures)}")
+
+
+def _flags(module: Module, *names: str) -> Json:
+    return {name: True for name in names if module.params[name]}
 
 
 def _given(members: Json, *names: str) -> Json:

@@ -50,6 +50,12 @@ options:
     description: How many seconds the backends have to apply the change, at most 300. With 0, the task does not wait.
     type: int
     default: 60
+  no_overwrite:
+    description:
+      - Fails, and stores nothing, if the change would overwrite a value that somebody else has set at a backend.
+      - It also fails if that is not known, as when a device cannot be read or is held.
+    type: bool
+    default: false
   undo_if_refused:
     description: Undoes the transaction if a backend refuses it during the wait.
     type: bool
@@ -127,6 +133,7 @@ def main() -> None:
         "comment": {"type": "str"},
         "wait": {"type": "int", "default": 60},
         "undo_if_refused": {"type": "bool", "default": False},
+        "no_overwrite": {"type": "bool", "default": False},
         "allow_effects": {"type": "list", "elements": "str", "default": []},
         "propose": {"type": "bool", "default": False},
         **where,

@@ -127,13 +127,14 @@ class Tools:
             change["edits"] = [edit for edit in change.get("edits", []) if _overlap(edit["path"], path)]
         return one | {"targets": changes}
 
-    def preview(self, operations: Operations) -> Json:
+    def preview(self, operations: Operations, no_overwrite: bool = False) -> Json:
         """Validates operations as one transaction, and shows their edits. It changes nothing.
 
         `effects` are harm that an undo cannot repair. A refusal lists its `violations`.
+        `conflicts` are values of others at a device. `no_overwrite` refuses a change that may meet any.
         """
         body = _transaction(operations)
-        answer = self._api.transact(body, dry_run=True, propose=True).body
+        answer = self._api.transact(body, dry_run=True, propose=True, no_overwrite=no_overwrite or None).body
         secrets = Secrets(self._api, body["operations"])
         for preview in answer.get("previews", []):
             if preview["outcome"] == "change" and secrets.are_revealed(preview["target"]):
@@ -142,14 +143,17 @@ class Tools:
         shown = ("changed", "effects", "warnings", "objections", "not-in-effect", "transfers", "previews", "targets")
         return dict(secrets.mask(_only(answer, *shown)))
 
-    def propose(self, operations: Operations, comment: Annotated[Text, Field(min_length=1)]) -> Json:
+    def propose(
+        self, operations: Operations, comment: Annotated[Text, Field(min_length=1)], no_overwrite: bool = False
+    ) -> Json:
         """Files operations as a proposal. Nothing changes until a person commits it at the link `review`.
 
         `comment` tells that person why. Preview the operations first.
         """
         author = self._read("me")["name"]
         try:
-            self._api.transact(_transaction(operations) | {"comment": comment}, propose=True)
+            body = _transaction(operations) | {"comment": comment}
+            self._api.transact(body, propose=True, no_overwrite=no_overwrite or None)
         except RefusedError as refusal:
             if review := self._api.review(refusal.problem):
                 return {"proposed": True, "author": author, "detail": str(refusal)} | review
