@@ -59,6 +59,7 @@ nav:
           - how-to/connect-a-netconf-device.md
           - how-to/reach-remote-sites.md
           - how-to/observe-devices.md
+          - how-to/share-a-device.md
           - how-to/operate-many-devices.md
           - how-to/install-machines.md
           - how-to/deploy-helm-charts.md
