@@ -65,6 +65,25 @@ class ColleagueEditsTest {
     }
 
     @Test
+    void changeInAnInnerListStopsAtTheOutermostEntryThatIsGone() {
+        router.set("/net/policy[name=p]", "{'term':[{'id':'1','action':'pass'},{'id':'2','action':'drop'}]}");
+        router.device().remove("/net/policy[name=p]");
+
+        assertThat(router.preview(update("/net/policy[name=p]/term[id=1]/action", "'log'"))).contains("does not show /net/policy[name=p].");
+    }
+
+    @Test
+    void lookingForGoneEntriesCostsNoExchange() {
+        router.set(PORT + "/mtu", "9000");
+ router.set("/net/port[name=bare]/mtu", "9000");
+        int before = router.device().exchanges.get();
+
+        router.delivered(router.server.commit(update(PORT + "/text", "'a'"), update("/net/port[name=bare]/text", "'b'")));
+
+        assertThat(router.device().exchanges.get() - before).as("reads before and after").isLessThanOrEqualTo(2);
+    }
+
+    @Test
     void previewGivesBothValuesOfAConflict() {
         router.importAll();
         router.device().configure(PORT + "/mtu", "1400");

@@ -57,6 +57,7 @@ public final class DeviceReads {
     private @Nullable PresentTree touched;
 
     private Set<Path> covered = Set.of();
+ private final List<PresentTree> decoded = new ArrayList<>();
 
     private final Set<Violation> foreign = new LinkedHashSet<>();
     private final Set<Path> attributed = new HashSet<>();
@@ -172,13 +173,21 @@ public final class DeviceReads {
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
     public PresentTree beforeWriting(List<Path> places, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        List<Path> paths = readable(intended.model(), places.stream());
+        return beforeWriting(places, List.of(), intended);
+    }
+
+    /** The same, with some entries that the device is expected to have. */
+    public PresentTree beforeWriting(List<Path> places, List<Path> entries, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        LoadedModel model = intended.model();
+        List<Path> paths = readable(model, Stream.concat(places.stream(), entries.stream()));
         if (touched == null || !covers(paths)) {
             // gNMI fails a Get of several paths if one does not exist.
             List<Path> asked = paths.size() > 1 && !areExact()
-                    ? readable(intended.model(), places.stream().map(Path::parent))
+                    ? readable(model, Stream.concat(places.stream().map(Path::parent), entries.stream()))
                     : paths;
             touched = at(asked, intended);
+ decoded.add(touched);
             covered = Set.copyOf(asked);
         }
         return touched;
@@ -196,9 +205,9 @@ public final class DeviceReads {
                 .anyMatch(present -> others.stream().anyMatch(other -> present.tree().readNode(other.id()).filter(value -> !Nodes.isDefault(other.schema(), value)).isPresent()));
     }
 
-    /** Whether the last read before writing has shown a node as configuration. */
+    /** Whether a read before writing has shown a node as configuration. */
     public boolean hasShown(Instance node) {
-        return touched != null && touched.configures(node, areExact());
+        return decoded.stream().anyMatch(present -> present.configures(node, areExact()));
     }
 
     private static int depth(List<Path> paths) {

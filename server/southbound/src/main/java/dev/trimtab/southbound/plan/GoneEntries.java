@@ -2,6 +2,7 @@ package dev.trimtab.southbound.plan;
 
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.ChangedPaths;
@@ -10,12 +11,12 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.state.StateReport;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
@@ -24,9 +25,18 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
  * Finds the configured entries, and containers with presence, that a plan writes into and the device lacks. Such a write would create
  * only a part of the entry: a firewall rule without its match, for example. Source: ADR 147.
  */
-record GoneEntries(DeliveryState state, DeviceReads reads) {
+final class GoneEntries {
     /** An entry of up to so many leaves is read with each change in it. A larger one is read only if nothing of it shows. */
     private static final int SMALL_LEAVES_MAX = 200;
+
+    private final DeliveryState state;
+    private final DeviceReads reads;
+    private final Map<Path, Boolean> known = new HashMap<>();
+
+    GoneEntries(DeliveryState state, DeviceReads reads) {
+        this.state = state;
+        this.reads = reads;
+    }
 
     /**
      * The outermost of them. Where drift is corrected, a small entry that cannot be read counts as gone.
@@ -38,11 +48,16 @@ record GoneEntries(DeliveryState state, DeviceReads reads) {
             return Set.of();
         }
         boolean mayRewrite = state.policy().correctsDrift() || !state.policy().readsBack();
-        List<Instance> entries = written(plan).flatMap(node -> entries(plan.to(), node)).distinct()
-                .filter(entry -> plan.from().stream().allMatch(one -> one.read(entry.id()).isPresent())).toList();
-        List<Path> gone = ChangedPaths.outermost(entries.stream()
-                .filter(entry -> isGone(entry, plan.to(), entries).orElse(state.policy().correctsDrift() && isSmall(plan.to(), entry)))
-                .map(Instance::path).toList());
+        TargetSnapshot to = plan.to();
+        List<Path> written = plan.places().stream()
+                .filter(place -> Nodes.at(to, place).stream().anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))))
+                .toList();
+        List<Path> unseen = written.stream().flatMap(node -> sent(node, plan.from()).limit(1)).distinct()
+                .filter(entry -> !reads.hasShown(entry) && isSmall(to, entry)).map(Instance::path).toList();
+        boolean isUnread = !unseen.isEmpty() && reads.optional(() -> reads.beforeWriting(List.of(), unseen, to)).filter(reads::isUnderstood).isEmpty();
+        List<Path> gone = ChangedPaths.outermost(isUnread
+                ? unseen.stream().filter(_ -> state.policy().correctsDrift()).toList()
+                : written.stream().flatMap(node -> around(node, plan.from()).stream()).toList());
         List<Path> configured = gone.stream().filter(entry -> !Nodes.at(configuration, entry).isEmpty()).toList();
         if (!configured.isEmpty() && !mayRewrite) {
             String drift = "'trimtab drift " + configuration.target();
@@ -55,42 +70,38 @@ record GoneEntries(DeliveryState state, DeviceReads reads) {
 
     /** The outermost entry around a node that all of some configurations have, and that the device is known to lack. */
     Optional<Path> around(Path node, List<TargetSnapshot> sent) {
-        return sent.isEmpty() ? Optional.empty() : entries(sent.getLast(), node)
-                .filter(entry -> sent.stream().allMatch(one -> one.read(entry.id()).isPresent()) && isGone(entry, sent.getLast(), List.of(entry)).orElse(false))
-                .map(Instance::path)
-                .reduce((_, outer) -> outer);
+        return sent(node, sent).takeWhile(entry -> isGone(entry, sent.getLast())).map(Instance::path).reduce((_, outer) -> outer);
     }
 
-    private static Stream<Path> written(Plan plan) {
-        return plan.places().stream().filter(place -> Nodes.at(plan.to(), place).stream()
-                .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))));
-        
+    /** The entries and containers with presence above a node that all of some configurations have, the innermost first. */
+    private static Stream<Instance> sent(Path node, List<TargetSnapshot> sent) {
+        if (sent.isEmpty()) {
+            return Stream.empty();
+        }
+        LoadedModel model = sent.getLast().model();
+        return Stream.iterate(Nodes.entityAround(model, node), Optional::isPresent, inner -> Nodes.entityAround(model, inner.orElseThrow().path()))
+                .map(Optional::orElseThrow)
+                .filter(entry -> sent.stream().allMatch(one -> one.read(entry.id()).isPresent()));
     }
 
-    /** The entries and containers with presence above a node, the innermost first. */
-    private static Stream<Instance> entries(TargetSnapshot configuration, Path node) {
-        return Stream.iterate(Nodes.entityAround(configuration.model(), node), Optional::isPresent, inner -> Nodes.entityAround(configuration.model(), inner.orElseThrow().path()))
-                .map(Optional::orElseThrow);
+    /** What the device has never shown, cannot show now, or shows in a form that cannot be decoded, is not gone. */
+    private boolean isGone(Instance entry, TargetSnapshot configuration) {
+        return known.computeIfAbsent(entry.path(), _ -> read(entry, configuration));
     }
 
-    /** Empty if the device cannot be read. What it has never shown, or shows in a form that cannot be decoded, is not gone. */
-    private Optional<Boolean> isGone(Instance entry, TargetSnapshot configuration, List<Instance> others) {
+    private boolean read(Instance entry, TargetSnapshot configuration) {
         if (state.memory().hides(entry.path()) || reads.hasShown(entry)) {
-            return Optional.of(false);
+            return false;
         }
-        List<Path> places = others.stream().filter(other -> isSmall(configuration, other)).map(Instance::path).collect(Collectors.toCollection(ArrayList::new));
-        if (!places.contains(entry.path())) {
-            List<Path> key = entry.schema().keyNodes().stream().limit(1).map(leaf -> entry.path().child(leaf.name())).toList();
-            if (reads.optional(() -> reads.at(key, configuration)).filter(present -> present.tree().readNode(entry.id()).isPresent()).isPresent()) {
-                return Optional.of(false);
-            }
-            places = List.of(entry.path());
+        List<Path> key = entry.schema().keyNodes().stream().limit(1).map(leaf -> entry.path().child(leaf.name())).toList();
+        if (!isSmall(configuration, entry)
+                && reads.optional(() -> reads.at(key, configuration)).flatMap(present -> present.tree().readNode(entry.id())).isPresent()) {
+            return false;
         }
-        List<Path> asked = places;
         boolean hasConfig = new PresentTree(configuration.intended(), List.of()).configures(entry, reads.areExact()) && !state.memory().hasDoubtsAbout(entry.path());
-        return reads.optional(() -> reads.beforeWriting(asked, configuration))
-                .filter(reads::isUnderstood)
-                .map(present -> !present.isUnreadable(entry.path()) && !present.configures(entry, reads.areExact() || !hasConfig));
+        return reads.optional(() -> reads.beforeWriting(List.of(entry.path()), configuration))
+                .filter(present -> reads.isUnderstood(present) && !present.isUnreadable(entry.path()) && !present.configures(entry, reads.areExact() || !hasConfig))
+                .isPresent();
     }
 
     static boolean isSmall(TargetSnapshot configuration, Instance entry) {

@@ -39,12 +39,22 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
             if (changed.after().read(at.id()).isPresent()) {
                 conditions.scope(at.path()).ifPresent(places::add);
-                Nodes.entityAround(intended.model(), at.path()).filter(entry -> GoneEntries.isSmall(intended, entry)).ifPresent(entry -> places.add(entry.path()));
+                
             }
             return !at.isEntry();
         });
         places.addAll(changed.places());
         return List.copyOf(places);
+    }
+
+    /** The small entries that the change writes into. They are read too, since they may be gone. */
+    Stream<Path> entries() {
+        return changed.places().stream()
+                .filter(place -> !Nodes.at(changed.after(), place).isEmpty())
+                .flatMap(place -> Nodes.entityAround(intended.model(), place).stream())
+                .distinct()
+                .filter(entry -> GoneEntries.isSmall(intended, entry))
+                .map(Instance::path);
     }
 
     /**
@@ -57,6 +67,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Path> lists = new HashMap<>();
+ var gone = new GoneEntries(state, reads);
         Map<Path, Path> displaced = new LinkedHashMap<>();
         List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
@@ -73,8 +84,8 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 }
             }
             if (changed.after().read(at.id()).isPresent()) {
-                written.add(at);
-                new GoneEntries(state, reads).around(at.path(), keepsGaps && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+ written.add(at);
+ gone.around(at.path(), keepsGaps && !isShown && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             } else if (state.policy().isExclusive() && Nodes.isEntity(at)) {
                 displaced.put(at.path(), at.path());
             }

@@ -87,8 +87,9 @@ public final class Replay {
         changes.stream()
                 .filter(change -> change.change().requested().isPresent() && !state.policy().writesUnread() && !change.isImportAt(state.id()) && !state.sent().mayHave(change.revision()))
                 .forEach(change -> rendered.put(change.revision(), new Overwrites(ChangedNodes.of(change, change.edits(), intended, _ -> false), intended, state, reads)));
-        List<Path> places = Stream.concat(unsaved.values().stream(), rendered.values().stream()).flatMap(one -> one.places().stream()).toList();
-        Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : reads.optional(() -> reads.beforeWriting(places, intended));
+        List<Overwrites> all = Stream.concat(unsaved.values().stream(), rendered.values().stream()).toList();
+ List<Path> places = all.stream().flatMap(one -> one.places().stream()).toList();
+        Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : reads.optional(() -> reads.beforeWriting(places, all.stream().flatMap(Overwrites::entries).toList(), intended));
         for (LoggedChange change : changes) {
             if (change.isImportAt(state.id())) {
                 skip(change);
