@@ -89,15 +89,37 @@ describe('a device that runs already', () => {
     await discard(page);
     await page.goBack();
     await page.getByRole('button', { name: 'Correct it' }).click();
-    await page.getByRole('button', { name: 'Correct it' }).waitFor({ state: 'detached' });
+    await page.getByRole('region', { name: 'Plan of the correction' }).getByRole('row', { name: /Hostname another-name old-name/ }).waitFor();
+    await look(portal, page, 'the plan of a correction');
+    await page.getByRole('button', { name: 'Correct it now' }).click();
+    await page.getByRole('button', { name: 'Correct it', exact: true }).waitFor({ state: 'detached' });
+  });
+
+  it('asks before an undo overwrites what somebody has changed there', async () => {
+    await portal.request('PATCH', '/api/v1/targets/switch/data?path=/system', { contact: 'mine' });
+    const [{ transaction }] = (await portal.request('GET', '/api/v1/transactions?limit=1')).transactions;
+    const page = await portal.signedIn(`history/${transaction}`);
+    await page.getByText('applied everywhere').waitFor();
+    await device.configure('switch', '/system', { contact: '<i>theirs</i>' });
+    await page.getByRole('button', { name: /^Undo/ }).first().click();
+    await page.getByText('the device has "<i>theirs</i>", and the configuration has "mine"').waitFor();
+    assert.ok(await page.getByRole('button', { name: 'Undo it now' }).isDisabled());
+    await look(portal, page, 'an undo that overwrites a value');
+    await page.getByLabel('Overwrite the value that the device has').check();
+    await page.getByRole('button', { name: 'Undo it now' }).click();
+    await page.getByText('applied, over other values').waitFor();
+    await page.getByText('has overwritten what the device had').waitFor();
   });
 
   it('shows what others have added inside our entries', async () => {
-    await device.configure('switch', '/interfaces/interface[name=uplink]', { enabled: false });
+    await device.configure('switch', '/interfaces/interface[name=uplink]', { enabled: false, description: 'theirs' });
     await portal.request('PUT', '/api/v1/targets/switch/data?path=/interfaces/interface[name=uplink]', { mtu: 9000 });
     const page = await portal.signedIn('targets/switch/backend');
     await page.getByRole('heading', { name: 'Added by others' }).waitFor();
-    await page.getByRole('row', { name: /Enabled/ }).waitFor();
+    await page.getByRole('row', { name: /Description/ }).waitFor();
     await portal.picture(page, 'a device to which others have added');
+    await page.getByRole('row', { name: /Enabled.*by default/ }).getByRole('link').click();
+    await page.getByRole('heading', { name: 'The device does not use these defaults' }).waitFor();
+    await look(portal, page, 'an entry whose default the device does not use');
   });
 });

@@ -16,6 +16,7 @@ export type Target = components['schemas']['Target'];
 export type SystemState = NonNullable<State['system']>[number];
 /** What a backend has that differs from its configuration: of each difference its value before, the intended one after. */
 export type Drift = components['schemas']['Drift'];
+export type CorrectionOptions = NonNullable<QueryOf<'/api/v1/targets/{target}/drift/correct', 'post'>>;
 /** Why a configured node is not sent as it is written. */
 export type Remark = components['schemas']['Remark'];
 
@@ -113,9 +114,9 @@ export class Targets {
     await this.http.post(url('/api/v1/targets/{target}/import', { target: name }), undefined, { paths });
   }
 
-  /** Gives the backend its configuration again. */
-  async correct(name: string, access?: 'restore' | 'withhold'): Promise<void> {
-    await this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }), undefined, { access });
+  /** Gives the backend its configuration again. With `dry-run`, it only answers with the plan. */
+  correct(name: string, options: CorrectionOptions): Promise<components['schemas']['Correction']> {
+    return this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }), undefined, options);
   }
 
   /** The edits that would make what the backend has the configuration. */

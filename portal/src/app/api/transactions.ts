@@ -1,6 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
-import type { Warned } from '../model/api-types';
+import type { Preview, Warned } from '../model/api-types';
 import { Edit, Effect, Operation } from './change-sets';
 import { Http, Query } from './http';
 import { Problem, Violation } from './problem';
@@ -42,7 +42,7 @@ export class Transactions {
   }
 
   /** What undoing a transaction would change now; fails where that is not possible. */
-  async previewUndo(index: number): Promise<Warned & { edits: Edit[]; effects: Effect[] }> {
+  async previewUndo(index: number): Promise<Warned & { edits: Edit[]; effects: Effect[]; previews?: Preview[] }> {
     const { targets, effects, ...rest } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
     return { ...rest, edits: editsOf(targets), effects: effects ?? [] };
   }

@@ -21,6 +21,7 @@ import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
+import { CorrectionCard } from './correction-card';
 import { Corrections } from './corrections';
 import { MessagePipe } from '../../ui/message-pipe';
 
@@ -53,7 +54,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
+  imports: [Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }
@@ -83,6 +84,8 @@ export class BackendPage {
   /** What somebody asked for to import it, with what it consists of in words. */
   protected readonly found = linkedSignal<string, (Found & { parts: string[]; paths?: string }) | null>({ source: this.target, computation: () => null });
 
+  protected readonly correction = linkedSignal<string, { access?: 'restore' | 'withhold' } | null>({ source: this.target, computation: () => null });
+
   private readonly write = writeAccess(this.target, signal([]));
   protected readonly mayWrite = computed(() => this.write() === 'all');
   private readonly place = computed(() => child(TARGETS.slice(0, -1), 'target', { name: this.target() }));
@@ -95,6 +98,8 @@ export class BackendPage {
   private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
+  /** An exclusive device with values that a correction would delete. An import keeps them. */
+  protected readonly hasMoreAtDevice = computed(() => !this.connection().adapter && !this.backends().length && this.edits().some(edit => edit.after === undefined));
   protected readonly where = computed(() => (this.backends().length ? 'Each backend gets every change, and has its own outcome' : whereIs(this.connection())));
   /** Those that need somebody first. */
   protected readonly systems = computed(() =>
@@ -148,11 +153,9 @@ export class BackendPage {
     });
   }
 
-  protected correct(access?: 'restore' | 'withhold'): Promise<boolean> {
-    return this.attempt.run(async () => {
-      await this.api.correct(this.target(), access);
-      this.drift.reload();
-    });
+  /** Opens the plan, which asks before anything is sent. */
+  protected correct(access?: 'restore' | 'withhold'): void {
+    this.correction.set({ access });
   }
 
   /** What the backend has goes to the changes, where it is checked and committed. */

@@ -14,6 +14,7 @@ import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
+import { OverwritesNote, overwritesOf } from '../../ui/overwrites-note';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
@@ -28,7 +29,7 @@ import { Cards } from '../../ui/cards';
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
+  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -49,6 +50,7 @@ export class ChangesPage {
   /** An instance comes before its output. */
   protected readonly edits = computed(() => this.shown()?.edits.toSorted((a, b) => Number(!!a.service) - Number(!!b.service)) ?? []);
   protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
+  protected readonly overwrites = computed(() => overwritesOf(this.shown()?.previews));
   private readonly table = viewChild(EditsTable);
   /** Whether the changes are checked, valid, and on the screen. */
   protected readonly isReady = computed(

@@ -39,12 +39,13 @@ import { UsedBy } from './used-by';
 import { OwnerNote } from './owner-note';
 import { isPortList, isProtocolState } from '../../model/ports';
 import { DeviceCards } from './device-cards';
+import { DriftNote } from './drift-note';
 import { PortsCard } from './ports-card';
 
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, DeviceCards, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, PortsCard, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, DeviceCards, DriftNote, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, PortsCard, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

@@ -8,13 +8,14 @@ import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';
+import { OverwritesNote, overwritesOf } from '../../ui/overwrites-note';
 import { ProblemNote } from '../../ui/problem-note';
 import { WarningsNote } from '../../ui/warnings-note';
 
 /** What undoing a change would do, before it is done: the values that come back, or what is in the way. */
 @Component({
   selector: 'tt-undo-card',
-  imports: [AcceptEffects, EditsTable, EffectsNote, ProblemNote, RouterLink, WarningsNote],
+  imports: [AcceptEffects, EditsTable, EffectsNote, OverwritesNote, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './undo-card.html',
   styles: ':host { display: grid; gap: 12px; margin-top: 16px; border-color: var(--accent); } ul { display: grid; gap: 3px; }',
   host: { class: 'card' },
@@ -32,6 +33,7 @@ export class UndoCard {
     loader: ({ params }) => this.api.previewUndo(params),
   });
   protected readonly undone = computed(() => (this.preview.hasValue() ? this.preview.value() : { edits: [], effects: [] }));
+  protected readonly overwrites = computed(() => overwritesOf(this.preview.hasValue() ? this.preview.value().previews : []));
   /** Places that somebody has changed since: undoing would lose that. */
   protected readonly conflicts = computed(() =>
     (this.preview.error() ? Problem.from(this.preview.error()).conflicts : []).map(({ target, path }) => ({ target, path, ...named(target, parsePath(path)) })),
