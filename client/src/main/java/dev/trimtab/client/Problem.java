@@ -60,7 +60,7 @@ public record Problem(
         }
         List<Refusal> refusals = new ArrayList<>();
         for (JsonNode each : body.path("targets")) {
-            if (each.has("reason")) {
+            if (each.has("reason") && !text(each, "status").equals("applied")) {
                 refusals.add(new Refusal(text(each, "target"), text(each, "reason")));
             }
         }

@@ -100,6 +100,15 @@ class NoOverwriteTest {
     }
 
     @Test
+    void driftOfAnAdapterStandsForItsConflicts() {
+        router.device().features = new Backend.Features(true, false);
+        router.device().configure(MTU, "1400");
+
+        assertRefused(command("", update(MTU, "9000")), MTU, "the backend differs");
+        assertThat(commit(command("", update("/net/host", "'r9'"))).index()).isPositive();
+    }
+
+    @Test
     void undoIsRefusedToo() {
         CommitResult change = router.set(MTU, "9000");
         router.device().configure(MTU, "1400");
