@@ -12,9 +12,6 @@ const WORDS: Record<Status, { tone: Tone; text: string }> = {
   refused: { tone: 'bad', text: 'refused by' },
 };
 
-/** The remark of a result that is whole, and has taken the place of somebody's values. */
-const ONLY_OVERWRITTEN = /^([\w.-]+: )?it has overwritten what the device had[^;]*$/;
-
 /** What became of a transaction: the worst that a backend has answered, and whose answer it is. */
 @Component({
   selector: 'tt-outcome',
@@ -33,8 +30,7 @@ function outcomeOf({ targets, 'undone-by': undoneBy }: Transaction): { tone: Ton
     const names = withBackend.filter(target => target.status === status).map(target => target.target);
     if (names.length) return { tone: WORDS[status].tone, text: `${WORDS[status].text} ${names.length > 2 ? `${names.length} targets` : names.join(' and ')}` };
   }
-  const reasons = withBackend.flatMap(target => target.reason ?? []);
-  if (reasons.some(reason => !ONLY_OVERWRITTEN.test(reason))) return { tone: 'waiting', text: 'applied, with exceptions' };
-  if (reasons.length) return { tone: 'good', text: 'applied, over other values' };
+  if (withBackend.some(target => target.reason && !target.overwrote)) return { tone: 'waiting', text: 'applied, with exceptions' };
+  if (withBackend.some(target => target.overwrote)) return { tone: 'good', text: 'applied, over other values' };
   return withBackend.length ? { tone: 'good', text: 'applied everywhere' } : { tone: 'good', text: 'committed' };
 }

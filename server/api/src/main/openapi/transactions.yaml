@@ -272,7 +272,8 @@ components:
         previous-revision: {type: integer, format: int64, description: 'The previous revision, if a restore lies between the two. Otherwise the previous revision is one less.'}
         status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified, differs], description: 'The outcome at the backend; left out without a backend. With several backends, the worst outcome.'}
         backends: {type: array, description: 'The outcome at each backend, if the target has backends beside its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
-        reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
+        reason: {type: string, description: 'Why the backend refused it, what of an applied change is not in effect, or what it has overwritten.'}
+        overwrote: {type: boolean, description: 'True if all of the change is in effect, and the reason only names the values of others that it has overwritten.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         only-ownership: {type: boolean, description: True if services changed who owns values and no value. Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}

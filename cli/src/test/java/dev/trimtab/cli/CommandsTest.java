@@ -337,7 +337,8 @@ class CommandsTest {
              "holds": [{"backend": "lab", "since": "the restore", "ends": true}],
              "drift": {"known": true, "checked": "2026-12-17T10:00:00Z",
               "edits": [{"path": "/mtu", "before": 1400, "default": 1500}]}}\
-            """).answer("POST /api/v1/targets/acme/drift/correct?delete-most=true", 202, "{\"target\": \"acme\"}");
+            """)
+                .answer("POST /api/v1/targets/acme/drift/correct?delete-most=true", 202, "{\"target\": \"acme\"}");
 
         assertThat(place.run("drift", "acme", "--correct", "--backend", "lab", "--dry-run"))
                 .isEqualTo(new CommandRun(1, """
@@ -358,7 +359,8 @@ class CommandsTest {
         server.answer("POST /api/v1/transactions/7/rollback?dry-run=true&no-overwrite=true", 200, """
             {"changed": true, "targets": [], "previews": [
              {"target": "acme", "backend": "default", "system": "", "outcome": "refused", "text": "no room"}]}\
-            """).answer("POST /api/v1/transactions/8/rollback", 201, """
+            """)
+                .answer("POST /api/v1/transactions/8/rollback", 201, """
             {"changed": true, "transaction": 9, "targets": [
              {"target": "acme", "revision": 5, "status": "applied", "reason": "it has overwritten /mtu"}]}\
             """);

@@ -45,8 +45,9 @@ public final class ChangeOptions extends Arguments {
     private final Supplier<Boolean> proposes =
             flag("--propose", "commits nothing; the change waits for another person to commit it; see 'requests'");
 
-    private final Supplier<Boolean> yes =
-            flag("-y, --yes", "does not ask for confirmation, even before it overwrites somebody's value or has an effect that an undo cannot repair");
+    private final Supplier<Boolean> yes = flag(
+            "-y, --yes",
+            "does not ask for confirmation, even before it overwrites somebody's value or has an effect that an undo cannot repair");
 
     /** The dry run that comes before a question. */
     ApiRequest forPlan(ApiRequest request) {

@@ -77,7 +77,8 @@ public final class ChangeOutput extends Arguments {
     /** What is wrong with the request is for the real one to say: that may repeat an earlier one, or ask for an approval. */
     private List<String> harm(ApiClient api, ApiRequest request, ChangeOptions options) {
         try {
-            return printer.harm(ApiChangeDto.of(api.send(options.forPlan(request)).body()));
+            return printer.harm(
+                    ApiChangeDto.of(api.send(options.forPlan(request)).body()));
         } catch (RefusedException e) {
             if (e.problem().status() >= 500 || e.problem().status() == 429) {
                 throw e;

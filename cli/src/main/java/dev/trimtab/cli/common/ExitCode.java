@@ -22,7 +22,9 @@ public final class ExitCode {
     private static Map<String, String> meanings() {
         Map<String, String> meanings = new LinkedHashMap<>();
         meanings.put(" " + OK, "success");
-        meanings.put(" " + REFUSED, "the server refused the request, a backend would refuse a dry run's change, or you answered no");
+        meanings.put(
+                " " + REFUSED,
+                "the server refused the request, a backend would refuse a dry run's change, or you answered no");
         meanings.put(" " + USAGE, "the command line or an input file is wrong; nothing was changed");
         meanings.put(" " + NO_VERDICT, "no server answers, or the outcome is not known");
         meanings.put(

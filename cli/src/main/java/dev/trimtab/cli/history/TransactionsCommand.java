@@ -20,14 +20,10 @@ import dev.trimtab.contract.transactions.TransactionPageDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** {@code history [[show] N]}. */
 public final class TransactionsCommand {
-    /** The remark of a result that is whole, and has taken the place of somebody's values. */
-    private static final Pattern ONLY_OVERWRITTEN =
-            Pattern.compile("([\\w.-]+: )?it has overwritten what the device had[^;]*");
 
     /** The server looks at 5,000 transactions for a page, so a search ends after some 100,000. */
     private static final int SHORT_PAGES_MAX = 20;
@@ -135,8 +131,6 @@ public final class TransactionsCommand {
         if (!status.equals("applied") || target.reason() == null) {
             return status;
         }
-        return ONLY_OVERWRITTEN.matcher(target.reasonOr("")).matches()
-                ? "applied over other values"
-                : "applied with exceptions";
+        return Boolean.TRUE.equals(target.overwrote()) ? "applied over other values" : "applied with exceptions";
     }
 }

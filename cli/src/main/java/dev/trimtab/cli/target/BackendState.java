@@ -40,7 +40,10 @@ final class BackendState {
             fact(facts, "not in effect", "see 'accounting " + target.name() + "'");
         }
         int differences = answer.at("/state/drift/differences").asInt();
-        fact(facts, "drift", differences == 0 ? "" : "differences: " + differences + "; see 'drift " + target.name() + "'");
+        fact(
+                facts,
+                "drift",
+                differences == 0 ? "" : "differences: " + differences + "; see 'drift " + target.name() + "'");
         int additions = answer.at("/state/drift/additions").asInt();
         fact(facts, "added by others", additions == 0 ? "" : additions + "; see 'drift " + target.name() + "'");
         state.moduleDifferenceOrEmpty().forEach(one -> fact(facts, "differs", one));

@@ -110,7 +110,8 @@ public final class DriftCommand {
         }
         DriftDto found =
                 output.print(api, Call.of(TargetsApi.GET_DRIFT, target.get()), one -> differences(one, target.get()));
-        return found.known() && (found.unknownOrEmpty().isEmpty() || !found.edits().isEmpty())
+        return found.known()
+                        && (found.unknownOrEmpty().isEmpty() || !found.edits().isEmpty())
                 ? ExitCode.OK
                 : ExitCode.NO_VERDICT;
     }
@@ -192,7 +193,8 @@ public final class DriftCommand {
 
     private List<String> plan(CorrectionDto plan) {
         DriftDto found = plan.driftOr(new DriftDto(false, List.of()));
-        long deleted = found.edits().stream().filter(edit -> edit.after() == null).count();
+        long deleted =
+                found.edits().stream().filter(edit -> edit.after() == null).count();
         return new Lines()
                 .addAll(differences(found, plan.target()))
                 .addIf(

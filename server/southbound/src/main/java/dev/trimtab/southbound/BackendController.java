@@ -286,7 +286,9 @@ public final class BackendController implements Controller {
                 + (connection.isObserved() ? "the last import" : "what Trimtab manages") + ", and "
                 + (running == null || running.backend().session() == 0
                         ? DeviceReadings.NOT_CONNECTED
-                        : (report.differs() ? "the device has other values, perhaps in place of defaults" : "the device may have more")
+                        : (report.differs()
+                                        ? "the device has other values, perhaps in place of defaults"
+                                        : "the device may have more")
                                 + "; ask the devices (--devices)"));
     }
 
@@ -407,7 +409,8 @@ public final class BackendController implements Controller {
 
     /** Gives the backend its configuration again, also if it is held. */
     void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
-        watch().ifPresentOrElse(drift -> drift.correct(user, mayDeleteMost), () -> backlog.correct(user, mayDeleteMost));
+        watch().ifPresentOrElse(
+                        drift -> drift.correct(user, mayDeleteMost), () -> backlog.correct(user, mayDeleteMost));
         hold.correct(freesValues);
         backlog.signal();
     }

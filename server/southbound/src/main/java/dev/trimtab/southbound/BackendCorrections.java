@@ -43,8 +43,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
      * @param freesValues whether pools may hand out again what the backends used at a restore
      * @param isOfMany whether the caller has not named the target. Only the holds after a restore or after observing end then
      */
-    public record Request(
-            String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
+    public record Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
         public static final Request OF_MANY = new Request("", false, Access.UNDECIDED, false, true);
     }
 
@@ -85,7 +84,9 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         } else if (asksForAccess(request, chosen) && revoked.isEmpty()) {
             refusal = UNREAD;
         } else if (asksForAccess(request, chosen) && request.access() == Access.UNDECIDED) {
-            refusal = revoked.filter(all -> !all.isEmpty()).map(BackendCorrections::undecided).orElse("");
+            refusal = revoked.filter(all -> !all.isEmpty())
+                    .map(BackendCorrections::undecided)
+                    .orElse("");
         }
         return new Plan(
                 BackendDrift.visible(
@@ -108,7 +109,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         if (!request.mayDeleteMost()
                 && chosen.stream()
                         .filter(one -> one.connection().exclusive() && one.isDevice())
-                        .anyMatch(one -> one.correctionPlan(visible.view().snapshot()).deletesMost())) {
+                        .anyMatch(one ->
+                                one.correctionPlan(visible.view().snapshot()).deletesMost())) {
             throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();
         }
         List<Path> withheld =
@@ -178,7 +180,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         List<Optional<List<Revocation>>> all = (held.isEmpty() ? chosen : held)
                 .stream()
                         .map(one -> one.drivers()
-                                .flatMap(drivers -> drivers.revocations(visible.view().snapshot())))
+                                .flatMap(drivers ->
+                                        drivers.revocations(visible.view().snapshot())))
                         .toList();
         return all.stream().anyMatch(Optional::isEmpty)
                 ? Optional.empty()
@@ -201,10 +204,11 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 + ". Leave that out with --withhold-access, which takes it away in the configuration too, or allow it with --restore-access";
     }
 
-    private List<Path> withhold(Principal principal, VisibleTarget visible, Request request, List<BackendController> chosen) {
+    private List<Path> withhold(
+            Principal principal, VisibleTarget visible, Request request, List<BackendController> chosen) {
         TargetId target = visible.view().snapshot().target();
-        List<Revocation> revoked = revocations(visible, chosen)
-                .orElseThrow(() -> new Failure.FailedPrecondition(UNREAD).asException());
+        List<Revocation> revoked =
+                revocations(visible, chosen).orElseThrow(() -> new Failure.FailedPrecondition(UNREAD).asException());
         List<Path> named = entries(visible, revoked);
         if (revoked.isEmpty()) {
             return named;

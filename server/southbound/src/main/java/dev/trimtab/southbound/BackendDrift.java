@@ -87,7 +87,8 @@ public record BackendDrift(Backends backends, ReadService reads) {
         return found.edits().stream()
                 .filter(edit -> edit instanceof Edit.Delete)
                 .filter(edit -> Nodes.instance(visible.model(), edit.path())
-                        .filter(at -> !at.schema().defaults().isEmpty() && !at.schema().hasSecrets())
+                        .filter(at -> !at.schema().defaults().isEmpty()
+                                && !at.schema().hasSecrets())
                         .isPresent())
                 .flatMap(edit -> visible.find(edit.path(), Content.CONFIG, true).stream())
                 .collect(Collectors.toMap(

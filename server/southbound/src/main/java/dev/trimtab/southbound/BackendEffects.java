@@ -60,7 +60,9 @@ final class BackendEffects implements EffectSource {
             return proxies.of(before, after);
         }
         return controllers.apply(before.target()).stream()
-                .filter(backend -> backend.drivers().filter(one -> one.onlyReleases(lineage)).isEmpty())
+                .filter(backend -> backend.drivers()
+                        .filter(one -> one.onlyReleases(lineage))
+                        .isEmpty())
                 .flatMap(backend -> ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream())
                 .toList();
     }
@@ -96,7 +98,8 @@ final class BackendEffects implements EffectSource {
             return unknown(all.isEmpty() ? "the backend is not connected yet" : "a migration is not compared");
         }
         return all.stream()
-                .filter(one -> !one.connection().isObserved() && !change.lineage().isImportAt(one.id().name()))
+                .filter(one -> !one.connection().isObserved()
+                        && !change.lineage().isImportAt(one.id().name()))
                 .flatMap(one -> overwrites(one, change, present).stream())
                 .toList();
     }
@@ -117,20 +120,24 @@ final class BackendEffects implements EffectSource {
         }
         return planned.get().stream()
                 .flatMap(preview -> preview.outcome() == BackendPreview.Outcome.CHANGE
-                        ? preview.conflicts().stream().map(one -> new Overwrite(one.path(), BackendPreviews.values(one)))
+                        ? preview.conflicts().stream()
+                                .map(one -> new Overwrite(one.path(), BackendPreviews.values(one)))
                         : unknown(preview.text()).stream())
                 .toList();
     }
 
     /** An adapter's preview has no conflicts, so its drift stands for them. */
-    private static List<Overwrite> driftInTheWay(BackendController adapter, TargetChange change, TargetSnapshot present) {
+    private static List<Overwrite> driftInTheWay(
+            BackendController adapter, TargetChange change, TargetSnapshot present) {
         return switch (adapter.observe(adapter.confirmed().orElse(present))) {
             case Observed.Unknown failed -> unknown(failed.reason());
             case Observed.Compared found ->
                 Stream.concat(found.differences().map(Edit::path), found.unknown().stream())
                         .filter(path -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), path)))
                         .map(path -> new Overwrite(
-                                path, "the backend differs, or does not show it; see 'trimtab drift " + present.target() + "'"))
+                                path,
+                                "the backend differs, or does not show it; see 'trimtab drift " + present.target()
+                                        + "'"))
                         .toList();
         };
     }

@@ -97,7 +97,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                 joined(
                         visible.view()
                                 .snapshot()
-                                .masked(joined(drift.notAdopted(visible.view().snapshot(), edits), visible.isWhole() ? source.reason() : "")),
+                                .masked(joined(
+                                        drift.notAdopted(visible.view().snapshot(), edits),
+                                        visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
     }
@@ -215,7 +217,8 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     private Takeover takeover(ImportPlan plan, VisibleTarget visible, String backend, String remark) {
         TargetId target = visible.view().snapshot().target();
         // Only another import can have changed an observed target meanwhile.
-        String source = backends.one(target, backend).map(one -> one.id().name()).orElse(backend);
+        String source =
+                backends.one(target, backend).map(one -> one.id().name()).orElse(backend);
         return new Takeover(
                 plan.operations(),
                 backends.isObserved(target)
@@ -242,7 +245,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */
     public String importProgress(Principal principal, TargetId target, String backend) {
         reads.readToChangeAll(principal, target);
-        return backends.one(target, backend).map(BackendController::importProgress).orElse("");
+        return backends.one(target, backend)
+                .map(BackendController::importProgress)
+                .orElse("");
     }
 
     /** An observed target takes all that its device has. Only this way accepts that most of it is gone. */

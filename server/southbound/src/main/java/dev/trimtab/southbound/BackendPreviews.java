@@ -51,7 +51,9 @@ public record BackendPreviews(Backends backends, ReadService reads) {
         }
         if (!reader.isWhole()) {
             return backends.of(target).stream()
-                    .filter(one -> change.migrated().isEmpty() && !one.hold().isOn() && !one.connection().isObserved())
+                    .filter(one -> change.migrated().isEmpty()
+                            && !one.hold().isOn()
+                            && !one.connection().isObserved())
                     .flatMap(one -> one.drivers().stream())
                     .flatMap(drivers -> drivers.planned(change, reader.view().snapshot()).stream())
                     .flatMap(List::stream)
@@ -69,7 +71,9 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     /** Whether a change gives a target's backends anything to do. The removal of a target is not sent. */
     static boolean writes(Map<TargetId, TargetChange> changes, TargetId target) {
         TargetChange change = Objects.requireNonNull(changes.get(target));
-        return !(change.edits().isEmpty() && change.ownedLists().isEmpty() && change.migrated().isEmpty())
+        return !(change.edits().isEmpty()
+                        && change.ownedLists().isEmpty()
+                        && change.migrated().isEmpty())
                 && settings(changes)
                         .noneMatch(edit -> edit instanceof Edit.Delete && Nodes.isWithin(entry(target), edit.path()));
     }

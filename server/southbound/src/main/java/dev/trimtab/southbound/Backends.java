@@ -90,7 +90,9 @@ public interface Backends extends AnswerSource {
     /** Gives some of the target's backends their configuration again, whatever they have, and ends their holds. */
     default void correct(
             Principal user, TargetId target, Predicate<BackendController> which, BackendCorrections.Request request) {
-        of(target).stream().filter(which).forEach(one -> one.correct(user, request.freesValues(), request.mayDeleteMost()));
+        of(target).stream()
+                .filter(which)
+                .forEach(one -> one.correct(user, request.freesValues(), request.mayDeleteMost()));
     }
 
     /**

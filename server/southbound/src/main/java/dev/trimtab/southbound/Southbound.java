@@ -265,7 +265,9 @@ public final class Southbound implements Backends, AutoCloseable {
 
     @Override
     public DeviceConfiguration read(TargetId target, String backend) {
-        return one(target, backend).orElseThrow().discover(targets.require(target).snapshot());
+        return one(target, backend)
+                .orElseThrow()
+                .discover(targets.require(target).snapshot());
     }
 
     @Override
@@ -317,7 +319,12 @@ public final class Southbound implements Backends, AutoCloseable {
                             .flatMap(one -> one.gap(nodes).stream())
                             .findFirst()
                             .orElse(""),
-                    devices.size() == 1 ? devices.getFirst().watch().map(DriftWatch::notImported).orElse(Set.of()) : Set.of());
+                    devices.size() == 1
+                            ? devices.getFirst()
+                                    .watch()
+                                    .map(DriftWatch::notImported)
+                                    .orElse(Set.of())
+                            : Set.of());
         }
         return devices.size() == 1
                 ? devices.getFirst().read(stored, nodes, from)

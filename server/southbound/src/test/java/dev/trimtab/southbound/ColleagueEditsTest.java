@@ -30,8 +30,10 @@ class ColleagueEditsTest {
         router.importAll();
         router.device().remove(PORT);
 
-        assertThat(router.preview(update(PORT + "/text", "'uplink'"))).contains("nothing is sent", PORT, "NACM", "--correct");
-        assertThat(router.result(router.set(PORT + "/text", "'uplink'")).status()).isEqualTo(Status.REFUSED);
+        assertThat(router.preview(update(PORT + "/text", "'uplink'")))
+                .contains("nothing is sent", PORT, "NACM", "--correct");
+        assertThat(router.result(router.set(PORT + "/text", "'uplink'")).status())
+                .isEqualTo(Status.REFUSED);
         assertThat(router.device().at(PORT)).isEmpty();
 
         router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
@@ -61,7 +63,8 @@ class ColleagueEditsTest {
         CommitResult change = router.set("/net/rule[id=1]/action", "'deny'");
 
         assertThat(router.device().at("/net/rule")).containsSubsequence("deny", "log", "drop");
-        assertThat(router.result(change).message()).isEqualTo("it has overwritten what the device had at /net/rule[id=1]");
+        assertThat(router.result(change).message())
+                .isEqualTo("it has overwritten what the device had at /net/rule[id=1]");
     }
 
     @Test
@@ -69,18 +72,22 @@ class ColleagueEditsTest {
         router.set("/net/policy[name=p]", "{'term':[{'id':'1','action':'pass'},{'id':'2','action':'drop'}]}");
         router.device().remove("/net/policy[name=p]");
 
-        assertThat(router.preview(update("/net/policy[name=p]/term[id=1]/action", "'log'"))).contains("does not show /net/policy[name=p].");
+        assertThat(router.preview(update("/net/policy[name=p]/term[id=1]/action", "'log'")))
+                .contains("does not show /net/policy[name=p].");
     }
 
     @Test
     void lookingForGoneEntriesCostsNoExchange() {
         router.set(PORT + "/mtu", "9000");
- router.set("/net/port[name=bare]/mtu", "9000");
+        router.set("/net/port[name=bare]/mtu", "9000");
         int before = router.device().exchanges.get();
 
-        router.delivered(router.server.commit(update(PORT + "/text", "'a'"), update("/net/port[name=bare]/text", "'b'")));
+        router.delivered(
+                router.server.commit(update(PORT + "/text", "'a'"), update("/net/port[name=bare]/text", "'b'")));
 
-        assertThat(router.device().exchanges.get() - before).as("reads before and after").isLessThanOrEqualTo(2);
+        assertThat(router.device().exchanges.get() - before)
+                .as("reads before and after")
+                .isLessThanOrEqualTo(2);
     }
 
     @Test
@@ -88,9 +95,11 @@ class ColleagueEditsTest {
         router.importAll();
         router.device().configure(PORT + "/mtu", "1400");
 
-        CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(update(PORT + "/mtu", "9000"))));
+        CommitResult dryRun =
+                router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(update(PORT + "/mtu", "9000"))));
 
-        assertThat(router.southbound.previews(ConfiguredRouter.ROUTER, dryRun.targets().get(ConfiguredRouter.ROUTER)))
+        assertThat(router.southbound.previews(
+                        ConfiguredRouter.ROUTER, dryRun.targets().get(ConfiguredRouter.ROUTER)))
                 .flatExtracting(BackendPreview::conflicts)
                 .containsExactly(new BackendPreview.Conflict(Path.parse(PORT + "/mtu"), "1400", "1500", "9000"));
     }
@@ -111,7 +120,8 @@ class ColleagueEditsTest {
         router.device().refuseWhatHas("bad");
         CommitResult refused = router.set("/net/host", "'bad'");
 
-        assertThat(router.preview(update(PORT + "/text", "'x'"))).contains("waits behind transaction " + refused.index());
+        assertThat(router.preview(update(PORT + "/text", "'x'")))
+                .contains("waits behind transaction " + refused.index());
         assertThat(previewOfUndo(refused)).doesNotContain("waits behind");
     }
 

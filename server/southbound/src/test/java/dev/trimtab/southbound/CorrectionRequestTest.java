@@ -36,7 +36,10 @@ class CorrectionRequestTest {
     }
 
     private List<Held> correct(Request request) {
-        return router.service().corrections().correct(TestServer.ADMIN, ROUTER, request).holds();
+        return router.service()
+                .corrections()
+                .correct(TestServer.ADMIN, ROUTER, request)
+                .holds();
     }
 
     @Test
@@ -58,7 +61,8 @@ class CorrectionRequestTest {
     void correctionThatDeletesMostNeedsARequestThatSaysSo() {
         CommitResult imported = router.importAll();
         router.setting("exclusive", "true");
-        await().until(() -> plan(BY_NAME).drift().stream().anyMatch(one -> one.checked().isPresent()));
+        await().until(() ->
+                plan(BY_NAME).drift().stream().anyMatch(one -> one.checked().isPresent()));
         router.undo(imported);
         router.awaitState("held");
 
@@ -77,8 +81,7 @@ class CorrectionRequestTest {
         router.setting("address", "'second'");
         router.awaitState("held");
 
-        assertThat(BackendCorrections.skipped(ROUTER, correct(Request.OF_MANY)))
-                .contains("skipped", "its new address");
+        assertThat(BackendCorrections.skipped(ROUTER, correct(Request.OF_MANY))).contains("skipped", "its new address");
         assertThat(plan(BY_NAME).holds()).containsExactly(new Held("default", "its new address", true));
         assertThat(router.device("second").configuration()).contains("r2");
 
@@ -117,7 +120,11 @@ class CorrectionRequestTest {
         router.device().configure("/net/port[name=bare]/enabled", "false");
 
         assertThat(router.drift()).containsExactly(PORT + "/enabled");
-        assertThat(router.service().drift().last(TestServer.ADMIN, ROUTER).getFirst().defaults())
+        assertThat(router.service()
+                        .drift()
+                        .last(TestServer.ADMIN, ROUTER)
+                        .getFirst()
+                        .defaults())
                 .isEqualTo(Map.of(Path.parse(PORT + "/enabled"), "true"));
         TargetSnapshot stored = router.server.targets().require(ROUTER).snapshot();
         assertThat(router.southbound

@@ -82,7 +82,9 @@ class DeviceDecodingTest {
         }""", true))));
         var hashed = new HashedLeaves(Backend.Habits.STANDARD, ConnectionSettings.Drift.DEFAULT);
 
-        assertThat(hashed.contains(PathResolver.resolve(model, Path.parse("/nacm/module-name")))).as("a password").isFalse();
+        assertThat(hashed.contains(PathResolver.resolve(model, Path.parse("/nacm/module-name"))))
+                .as("a password")
+                .isFalse();
         assertThat(hashed.withoutMasks(model, read(model, "/nacm", "{'module-name':'*'}"))
                         .foreign())
                 .isEmpty();

@@ -149,10 +149,12 @@ class DeviceImportTest {
         router.drift();
         BackendService service = router.service();
 
-        assertThat(service.drift().compare(TestServer.ADMIN, ROUTER).getFirst().reason()).contains(PORT, "deactivated");
+        assertThat(service.drift().compare(TestServer.ADMIN, ROUTER).getFirst().reason())
+                .contains(PORT, "deactivated");
         assertThat(service.imports().adoption(TestServer.ADMIN, ROUTER, true).remark())
                 .contains("deactivated", "trimtab import router");
-        assertThat(service.imports().importing(TestServer.ADMIN, ROUTER, "", List.of(), true, BackendImports.Takeover::remark))
+        assertThat(service.imports()
+                        .importing(TestServer.ADMIN, ROUTER, "", List.of(), true, BackendImports.Takeover::remark))
                 .contains("deactivated", PORT)
                 .doesNotContain("not fit", "not have");
         router.importOnly(PORT);

@@ -166,9 +166,17 @@ class NoOverwriteTest {
         router.device().configure(MTU, "1400");
         List<TargetResult> results = List.of(router.result(router.set(MTU, "9000")));
 
-        assertThat(router.service().results().shownTo(TestServer.ADMIN, results).getFirst().message())
+        assertThat(router.service()
+                        .results()
+                        .shownTo(TestServer.ADMIN, results)
+                        .getFirst()
+                        .message())
                 .isEqualTo(TargetResult.OVERWRITTEN + " at " + MTU);
-        assertThat(serviceOfReaderOf("/net/host").results().shownTo(TestServer.ADMIN, results).getFirst().message())
+        assertThat(serviceOfReaderOf("/net/host")
+                        .results()
+                        .shownTo(TestServer.ADMIN, results)
+                        .getFirst()
+                        .message())
                 .isEqualTo(TargetResult.OVERWRITTEN);
     }
 

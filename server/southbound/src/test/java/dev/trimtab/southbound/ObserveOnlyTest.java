@@ -78,7 +78,8 @@ class ObserveOnlyTest {
         router.awaitState("not-verified", "shows nothing");
         var reads = new ReadService(router.server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING);
         var service = new BackendService(router.southbound, reads, router.server.service());
-        assertThatThrownBy(() -> service.imports().adoption(TestServer.ADMIN, ROUTER, true)).hasMessageContaining("shows nothing");
+        assertThatThrownBy(() -> service.imports().adoption(TestServer.ADMIN, ROUTER, true))
+                .hasMessageContaining("shows nothing");
 
         router.device().configure("/net/host", "\"factory\"");
         router.southbound.compare(ROUTER);

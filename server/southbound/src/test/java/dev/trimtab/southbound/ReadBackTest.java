@@ -664,7 +664,8 @@ class ReadBackTest {
 
         server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse(ENTRY)));
 
-        await().atMost(LONG).until(() -> server.store().records("devices/router").isEmpty());
+        await().atMost(LONG)
+                .until(() -> server.store().records("devices/router").isEmpty());
     }
 
     private void intrude() {

@@ -73,9 +73,9 @@ class RemovedTargetTest {
                                 return false;
                             }
                             case "habits" -> {
- return Backend.Habits.STANDARD;
-}
- case "modules", "read" -> {
+                                return Backend.Habits.STANDARD;
+                            }
+                            case "modules", "read" -> {
                                 return List.of();
                             }
                             case "inspection", "rollbackTimer", "whyNoRollbackTimer" -> {

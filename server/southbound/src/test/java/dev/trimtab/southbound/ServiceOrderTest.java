@@ -281,12 +281,17 @@ class ServiceOrderTest {
         TargetSnapshot intended =
                 server.targets().require(BOX).snapshot().with(LazyRenderState.of(new ClaimState(claims, null)));
         apply(SharedDeviceDiff.between(
-                List.of(sent), intended, basis(intended), Difference.paths(sent, intended), new DeviceReads(BackendId.of(sent.target()), device)));
+                List.of(sent),
+                intended,
+                basis(intended),
+                Difference.paths(sent, intended),
+                new DeviceReads(BackendId.of(sent.target()), device)));
         sent = intended;
     }
 
     private void correct() throws Exception {
-        apply(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(BackendId.of(sent.target()), device)));
+        apply(SharedDeviceDiff.whole(
+                List.of(sent), sent, basis(sent), new DeviceReads(BackendId.of(sent.target()), device)));
     }
 
     private void apply(SharedDeviceDiff diff) throws Exception {

@@ -65,7 +65,9 @@ class CheckSampleTest {
 
     private void repeat(Path folder, int rounds) throws Exception {
         String yang = Resources.toString(Resources.getResource("check/shapes.yang"), StandardCharsets.UTF_8);
-        Files.writeString(Files.createDirectories(folder.resolve("device")).resolve("shapes.yang"), yang.replaceAll(".*(tt[:;]|s:openconfig).*", ""));
+        Files.writeString(
+                Files.createDirectories(folder.resolve("device")).resolve("shapes.yang"),
+                yang.replaceAll(".*(tt[:;]|s:openconfig).*", ""));
         try (var device = new Netconfd(Program.HOME, folder.resolve("device"), "--module=shapes");
                 Ncclient other = device.client();
                 AcmeServer server = AcmeServer.startEmpty(folder.resolve("server"));
@@ -74,9 +76,16 @@ class CheckSampleTest {
             colleague = other;
             port = device.port();
             var model = JsonNodeFactory.instance.objectNode();
-            model.putArray("source").addObject().put("file-name", "shapes.yang").put("implemented", true).put("text", yang);
+            model.putArray("source")
+                    .addObject()
+                    .put("file-name", "shapes.yang")
+                    .put("implemented", true)
+                    .put("text", yang);
             send("PUT", "/api/v1/models/shapes/1.0.0", model.toString());
-            send("PUT", "/system/v1.0.x/system/system/credentials/credential/lab/files", device.credentials(port).toString());
+            send(
+                    "PUT",
+                    "/system/v1.0.x/system/system/credentials/credential/lab/files",
+                    device.credentials(port).toString());
 
             var random = new Random(Seed.VALUE);
             for (int round = 0; round < rounds; round++) {
@@ -91,9 +100,11 @@ class CheckSampleTest {
         configure(sample.shape().device());
         send("POST", "/api/v1/targets", """
                 {"name": "box", "model": "shapes", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d,
-                 "protocol": "netconf", "credentials": "lab", "drift": "%s", "drift-interval": 86400}}"""
-                .formatted(port, sample.setting()));
-        eventually(sample, () -> assertThat(send("GET", TARGET, "").at("/state/sync").asText()).isEqualTo("in-sync"));
+                 "protocol": "netconf", "credentials": "lab", "drift": "%s", "drift-interval": 86400}}""".formatted(port, sample.setting()));
+        eventually(
+                sample,
+                () -> assertThat(send("GET", TARGET, "").at("/state/sync").asText())
+                        .isEqualTo("in-sync"));
         List<Long> transactions = new ArrayList<>();
         for (Sample.Outcome expected : sample.outcomes()) {
             String description = expected.step() + " in " + sample;
@@ -107,7 +118,14 @@ class CheckSampleTest {
                 assertThat(send("GET", TARGET, "").at("/state/sync").asText()).isEqualTo(sync);
                 assertThat(device()).isEqualTo(expected.scene().device());
             });
-            assertThat(Values.NONE.merged("/", send("GET", TARGET + "/data?path=/&content=config", "").toString()).effective()).as(description).isEqualTo(expected.scene().configuration().effective());
+            assertThat(Values.NONE
+                            .merged(
+                                    "/",
+                                    send("GET", TARGET + "/data?path=/&content=config", "")
+                                            .toString())
+                            .effective())
+                    .as(description)
+                    .isEqualTo(expected.scene().configuration().effective());
         }
         send("DELETE", TARGET, "");
     }
@@ -118,10 +136,21 @@ class CheckSampleTest {
                 configure(expected.scene().device());
                 yield MissingNode.getInstance();
             }
-            case CHANGE -> commit("/api/v1/transactions", """
-                    {"operations": [{"operation": "replace", "target": "box", "path": "/", "value": %s}]}"""
-                    .formatted(expected.scene().configuration().json()), expected, description);
-            case UNDO -> commit("/api/v1/transactions/" + transactions.get(Integer.parseInt(expected.step().argument()) - 1) + "/rollback", "", expected, description);
+            case CHANGE ->
+                commit(
+                        "/api/v1/transactions",
+                        """
+                    {"operations": [{"operation": "replace", "target": "box", "path": "/", "value": %s}]}""".formatted(expected.scene().configuration().json()),
+                        expected,
+                        description);
+            case UNDO ->
+                commit(
+                        "/api/v1/transactions/"
+                                + transactions.get(
+                                        Integer.parseInt(expected.step().argument()) - 1) + "/rollback",
+                        "",
+                        expected,
+                        description);
             case IMPORT -> send("POST", TARGET + "/import", "");
             case ADOPT -> send("POST", TARGET + "/drift/adopt", "");
             default -> send("POST", TARGET + "/drift/correct", "");
@@ -129,11 +158,17 @@ class CheckSampleTest {
     }
 
     private JsonNode commit(String path, String body, Sample.Outcome expected, String description) {
-        String preview = String.join("\n", send("POST", path + "?dry-run=true", body).path("previews").findValuesAsText("text"));
-        assertThat(lines(preview)).as(description).isEqualTo(lines(expected.told().preview()));
+        String preview = String.join(
+                "\n",
+                send("POST", path + "?dry-run=true", body).path("previews").findValuesAsText("text"));
+        assertThat(lines(preview))
+                .as(description)
+                .isEqualTo(lines(expected.told().preview()));
 
         JsonNode answer = clients.rest("POST", path, body, "wait=60").body();
-        assertThat(answer.at("/targets/0/status").asText()).as("%s: %s", description, answer).isEqualTo(expected.told().status());
+        assertThat(answer.at("/targets/0/status").asText())
+                .as("%s: %s", description, answer)
+                .isEqualTo(expected.told().status());
         return answer;
     }
 
@@ -143,7 +178,10 @@ class CheckSampleTest {
     }
 
     private static void eventually(Object description, ThrowingRunnable assertion) {
-        await(description.toString()).pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(assertion);
+        await(description.toString())
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(assertion);
     }
 
     private JsonNode send(String method, String path, String body) {
@@ -156,20 +194,31 @@ class CheckSampleTest {
     private void configure(Values values) throws IOException {
         String edit = "<edit-config><target><candidate/></target><config>" + BOX + "</config></edit-config>";
         colleague.run(
-                edit.formatted(" xmlns:nc=\"urn:ietf:params:xml:ns:netconf:base:1.0\" nc:operation=\"remove\"", ""), "<commit/>",
-                edit.formatted("", xml(new ObjectMapper().readTree(values.json()).path("shapes:box"))), "<commit/>");
+                edit.formatted(" xmlns:nc=\"urn:ietf:params:xml:ns:netconf:base:1.0\" nc:operation=\"remove\"", ""),
+                        "<commit/>",
+                edit.formatted(
+                                "",
+                                xml(new ObjectMapper().readTree(values.json()).path("shapes:box"))),
+                        "<commit/>");
     }
 
     private static String xml(JsonNode json) {
-        return !json.isObject() ? json.asText() : json.propertyStream()
-                .flatMap(child -> (child.getValue().isArray() ? child.getValue().valueStream() : Stream.of(child.getValue()))
-                        .map(item -> "<%1$s>%2$s</%1$s>".formatted(child.getKey(), xml(item))))
-                .collect(Collectors.joining());
+        return !json.isObject()
+                ? json.asText()
+                : json.propertyStream()
+                        .flatMap(child -> (child.getValue().isArray()
+                                        ? child.getValue().valueStream()
+                                        : Stream.of(child.getValue()))
+                                .map(item -> "<%1$s>%2$s</%1$s>".formatted(child.getKey(), xml(item))))
+                        .collect(Collectors.joining());
     }
 
     private Values device() throws Exception {
-        Node box = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(new InputSource(new StringReader(colleague.read("running"))))
-                .getElementsByTagName("box").item(0);
+        Node box = DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(new InputSource(new StringReader(colleague.read("running"))))
+                .getElementsByTagName("box")
+                .item(0);
         return Values.of(box == null ? "" : nodes(box, ""));
     }
 
@@ -179,17 +228,22 @@ class CheckSampleTest {
         for (Node next = parent.getFirstChild(); next != null; next = next.getNextSibling()) {
             if (next instanceof Element child) {
                 String node = path + child.getTagName();
-                words.append(switch (child.getTagName()) {
-                    case "name" -> "";
-                    case "clock", "access" -> nodes(child, node + "/");
-                    case "ntp" -> node + " " + nodes(child, node + "/");
-                    case "search", "admin" -> node + "[.=" + child.getTextContent() + "]";
-                    case "port", "link", "rule" -> {
-                        String entry = node + "[" + child.getElementsByTagName("name").item(0).getTextContent() + "]";
-                        yield entry + " " + nodes(child, entry + "/");
-                    }
-                    default -> node + "=" + child.getTextContent();
-                }).append(' ');
+                words.append(
+                                switch (child.getTagName()) {
+                                    case "name" -> "";
+                                    case "clock", "access" -> nodes(child, node + "/");
+                                    case "ntp" -> node + " " + nodes(child, node + "/");
+                                    case "search", "admin" -> node + "[.=" + child.getTextContent() + "]";
+                                    case "port", "link", "rule" -> {
+                                        String entry = node + "["
+                                                + child.getElementsByTagName("name")
+                                                        .item(0)
+                                                        .getTextContent() + "]";
+                                        yield entry + " " + nodes(child, entry + "/");
+                                    }
+                                    default -> node + "=" + child.getTextContent();
+                                })
+                        .append(' ');
             }
         }
         return words.toString();

@@ -66,7 +66,8 @@ final class DatabaseInspector implements Inspector {
         return Inspector.compareEach(sites.entrySet(), at -> {
             URI address = at.getKey();
             Set<SystemAlarm> problems = new HashSet<>();
-            List<Difference> differences = drift(client, address, subscribers.getOrDefault(address, Map.of()), problems);
+            List<Difference> differences =
+                    drift(client, address, subscribers.getOrDefault(address, Map.of()), problems);
             for (ConfigNode site : at.getValue()) {
                 for (ConfigNode card : retiredWithService(client, address, site)) {
                     differences.add(new Difference(

@@ -117,8 +117,9 @@ final class SetCall {
                 || wanted.getUndoIfRefused()
                 || CallMetadata.given().forbidsOverwriting(wanted)
                 || CallMetadata.given().expected(wanted).isPresent()) {
-            throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
-                    + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision");
+            throw Extensions.malformed(
+                    "a commit cannot be amended: a Set that confirms, cancels or extends one has no"
+                            + " operations, no dry run, no proposal, no undo, no check for overwriting and no expected revision");
         }
         TargetId target =
                 operations.targets().stream().findFirst().map(RequestTarget::id).orElse(null);

@@ -70,7 +70,8 @@ class SynchronousSetTest {
         public List<Reading> read(Path at) {
             return name.isEmpty()
                     ? List.of()
-                    : List.of(new Reading(Path.parse("/box/name"), new Value.Json(('"' + name + '"').getBytes(UTF_8), true)));
+                    : List.of(new Reading(
+                            Path.parse("/box/name"), new Value.Json(('"' + name + '"').getBytes(UTF_8), true)));
         }
 
         private static void await() {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.log;
 
+import com.google.common.base.Splitter;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -35,7 +36,7 @@ public record TargetResult(
     /** The stored form has no code for {@link Status#DIFFERS}. It is a confirmation whose message begins so, which every release can read. */
     public static final String NOT_AS_SENT = "not as sent: ";
 
-    /** Begins the part of a message that names the values of others that the change has overwritten. */
+    /** The stored form has no field for the values of others that a change has overwritten. They are the part of its message that begins so. */
     public static final String OVERWRITTEN = "it has overwritten what the device had";
 
     private static final int MESSAGE_MAX = 1000;
@@ -114,6 +115,12 @@ public record TargetResult(
         return status == Status.PENDING || status == Status.NOT_VERIFIED
                 ? new TargetResult(backend, index, revision, Status.SUPERSEDED, time, "", skipped, undoneBy, isIsolated)
                 : this;
+    }
+
+    /** Whether it is applied, and its message names nothing but what it has overwritten. */
+    public boolean hasOnlyOverwritten() {
+        return status == Status.APPLIED
+                && Splitter.on("; ").splitToStream(message).allMatch(part -> part.contains(OVERWRITTEN));
     }
 
     /** Whether the backend said no to it, whatever it has taken since. */

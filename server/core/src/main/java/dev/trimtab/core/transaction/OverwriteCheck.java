@@ -37,8 +37,8 @@ record OverwriteCheck(Targets targets, DestructiveEffects effects) {
         if (backends == null) {
             return;
         }
-        Map<TargetId, TargetChange> changes = new TreeMap<>(
-                Maps.transformEntries(made, (target, change) -> change.with(command.lineageAt(target))));
+        Map<TargetId, TargetChange> changes =
+                new TreeMap<>(Maps.transformEntries(made, (target, change) -> change.with(command.lineageAt(target))));
         List<Finding> found = changes.keySet().stream()
                 .gather(Gatherers.mapConcurrent(
                         TARGETS_AT_ONCE,
@@ -66,8 +66,8 @@ record OverwriteCheck(Targets targets, DestructiveEffects effects) {
                                     : ": a backend has another value at a place that you may not read"));
         }
         Optional<TargetSnapshot> present = targets.findLoaded(target).map(TargetView::snapshot);
-        Path shown = present.map(one -> SecretKeys.masked(one.model().root(), path))
-                .orElse(path);
+        Path shown =
+                present.map(one -> SecretKeys.masked(one.model().root(), path)).orElse(path);
         String text = present.map(one -> SecretKeys.masked(one.model().root(), one.masked(found.text())))
                 .orElse(found.text());
         return new Finding(

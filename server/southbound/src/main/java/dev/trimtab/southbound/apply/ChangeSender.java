@@ -40,8 +40,8 @@ public final class ChangeSender {
     public void save(Plan plan) throws BackendRefusedException, BackendUnavailableException {
         for (Replay.Saving saving : plan.restoration().savings()) {
             if (saving.isNew()) {
- context.overwritten().save(context.id(), saving.change(), saving.nodes());
-}
+                context.overwritten().save(context.id(), saving.change(), saving.nodes());
+            }
         }
         PriorState services = plan.services();
         if (services != null) {

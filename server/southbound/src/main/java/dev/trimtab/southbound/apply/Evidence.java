@@ -32,7 +32,9 @@ public record Evidence(
         List<Path> differing,
         List<Path> unknown,
         Map<Path, LeftBehind> leftBehind,
-        List<Path> drifted, List<Path> overwritten, boolean isUnread) {
+        List<Path> drifted,
+        List<Path> overwritten,
+        boolean isUnread) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
 
     public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
@@ -50,7 +52,12 @@ public record Evidence(
     }
 
     static List<Path> overwritten(Plan plan) {
-        return plan.change().isEmpty() ? List.of() : plan.conflicts().stream().map(Overwritten.Node::path).distinct().toList();
+        return plan.change().isEmpty()
+                ? List.of()
+                : plan.conflicts().stream()
+                        .map(Overwritten.Node::path)
+                        .distinct()
+                        .toList();
     }
 
     public Evidence and(Evidence later) {
@@ -60,7 +67,8 @@ public record Evidence(
                 Stream.concat(differing.stream(), later.differing.stream()).toList(),
                 Stream.concat(unknown.stream(), later.unknown.stream()).toList(),
                 all,
-                Stream.concat(drifted.stream(), later.drifted.stream()).toList(), Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
+                Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
+                Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
                 isUnread || later.isUnread);
     }
 
@@ -72,7 +80,12 @@ public record Evidence(
                 unknown.stream().filter(isTouched).toList(),
                 Maps.filterKeys(leftBehind, isTouched::test),
                 drifted.stream().filter(isTouched).toList(),
- overwritten.stream().filter(node -> touched.stream().anyMatch(edit -> Nodes.overlap(node.parent(), edit) && (isTouched.test(node) || !node.parent().isRoot()))).toList(),
+                overwritten.stream()
+                        .filter(node -> touched.stream()
+                                .anyMatch(edit -> Nodes.overlap(node.parent(), edit)
+                                        && (isTouched.test(node)
+                                                || !node.parent().isRoot())))
+                        .toList(),
                 isUnread);
     }
 
@@ -109,7 +122,7 @@ public record Evidence(
             parts.add("the device keeps its own value, and not the configured one, at " + StateReport.listed(drifted));
         }
         if (!overwritten.isEmpty()) {
-            parts.add("it has overwritten what the device had at " + StateReport.listed(overwritten));
+            parts.add(TargetResult.OVERWRITTEN + " at " + StateReport.listed(overwritten));
         }
         if (isUnread) {
             parts.add("the device has confirmed it, and could not be read back");
@@ -123,9 +136,13 @@ public record Evidence(
             state.records().imports().release(changes.get());
         }
         if (!state.policy().isExclusive()) {
-            state.records().deletions().update(
-                    path -> !Nodes.at(plan.to(), path).isEmpty(),
-                    plan.removed().stream().filter(path -> leftBehind.get(path) != LeftBehind.KEPT).toList());
+            state.records()
+                    .deletions()
+                    .update(
+                            path -> !Nodes.at(plan.to(), path).isEmpty(),
+                            plan.removed().stream()
+                                    .filter(path -> leftBehind.get(path) != LeftBehind.KEPT)
+                                    .toList());
         }
     }
 }

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 public final class ReadBack {
 
     private final DeliveryState state;
-    
+
     private final DeviceMemory memory;
 
     private final DeviceReads reads;
@@ -60,7 +60,7 @@ public final class ReadBack {
     public ReadBack(DeliveryState state, DeviceReads reads) {
         this.reads = reads;
         this.state = state;
-        
+
         this.memory = state.memory();
     }
 
@@ -118,7 +118,8 @@ public final class ReadBack {
                         List.of(),
                         List.of(),
                         unremoved(intended, plan),
-                        plan.restoration().drifted(), Evidence.overwritten(plan),
+                        plan.restoration().drifted(),
+                        Evidence.overwritten(plan),
                         !isRead && state.policy().readsBack())
                 .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
         memory.replace(
@@ -215,8 +216,10 @@ public final class ReadBack {
 
     private boolean isEarlierHash(Plan plan, Edit.Put edit) {
         String shown = edit.before();
-        List<String> old = plan.from().stream().flatMap(one -> Nodes.json(one, edit.path()).stream()).toList();
- boolean isNew = !old.isEmpty() && !old.contains(edit.json());
+        List<String> old = plan.from().stream()
+                .flatMap(one -> Nodes.json(one, edit.path()).stream())
+                .toList();
+        boolean isNew = !old.isEmpty() && !old.contains(edit.json());
         return shown != null
                 && HashedLeaves.mayBeHash(shown)
                 && (isNew
@@ -319,8 +322,6 @@ public final class ReadBack {
     }
 
     private Optional<PresentTree> read(Read<PresentTree> read) {
-        return state.policy().readsBack()
-                ? reads.optional(read).filter(reads::isUnderstood)
-                : Optional.empty();
+        return state.policy().readsBack() ? reads.optional(read).filter(reads::isUnderstood) : Optional.empty();
     }
 }

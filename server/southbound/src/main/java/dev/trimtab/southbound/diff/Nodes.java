@@ -279,6 +279,9 @@ public final class Nodes {
 
     /** The value of a leaf or a leaf-list; empty for other nodes. */
     public static Optional<String> json(TargetSnapshot configuration, Path path) {
-        return at(configuration, path).stream().filter(one -> isValue(one.instance().schema())).findFirst().map(one -> JsonWriter.text(one.instance().schema(), one.node()));
+        return at(configuration, path).stream()
+                .filter(one -> isValue(one.instance().schema()))
+                .findFirst()
+                .map(one -> JsonWriter.text(one.instance().schema(), one.node()));
     }
 }

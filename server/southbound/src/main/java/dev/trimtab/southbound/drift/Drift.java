@@ -64,7 +64,10 @@ public record Drift(
     public static Drift of(Observed.Compared compared, Instant now, Predicate<Edit> counts) {
         List<Edit> edits = compared.edits().stream().filter(counts).toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), EDITS_MAX));
-        return new Drift(now, some, edits.size() + compared.unfit().size(),
+        return new Drift(
+                now,
+                some,
+                edits.size() + compared.unfit().size(),
                 compared.unfit().stream().limit(EDITS_MAX - some.size()).toList(),
                 compared.leftovers(),
                 compared.additions().stream().limit(EDITS_MAX).toList(),
@@ -127,7 +130,8 @@ public record Drift(
                 ? ""
                 : "differences that are not adopted: " + left
                         + ". Masks and hashes of passwords, values that do not fit the model, those that a waiting change sets and what a late Set has left"
-                        + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read. An import takes hashes too";
+                        + " never are, and one adoption takes at most " + EDITS_MAX
+                        + " that you may read. An import takes hashes too";
     }
 
     /** The value of a difference's node in a configuration. */

@@ -432,7 +432,8 @@ public final class DriftWatch implements Controller {
         if (systems != null
                 && given != null
                 && backend.session() != 0
-                && Observed.of(() -> ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
+                && Observed.of(() ->
+                                ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
                         instanceof Observed.Compared done) {
             audit(given, done.correctable(Correction.FORCED), null);
         }

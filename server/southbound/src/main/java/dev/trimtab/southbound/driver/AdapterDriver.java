@@ -60,7 +60,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private final Backlog backlog;
     private final Releases releases;
     private final Hold hold;
-    
+
     private final ChangeSender sender;
     private final ResultRecorder recorder;
     private final AdapterResults results;
@@ -77,7 +77,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         this.backend = parts.backend();
         this.backlog = parts.backlog();
         this.releases = releases;
-        
+
         this.sender = new ChangeSender(context, backend);
         this.recorder = new ResultRecorder(context, backlog);
         this.results = new AdapterResults(context);
@@ -109,13 +109,19 @@ final class AdapterDriver implements Driver, AutoCloseable {
                         isUnsent
                                 ? JsonWriter.text(
                                         configuration.model().root(),
-                                        context.state().withImports(configuration).root())
+                                        context.state()
+                                                .withImports(configuration)
+                                                .root())
                                 : "")));
     }
 
     private Observed accepted(TargetSnapshot configuration) {
         return DeviceComparison.of(
-                context.state(), configuration, new DeviceReads(context.id(), backend), DeviceComparison.Scope.OURS, null);
+                context.state(),
+                configuration,
+                new DeviceReads(context.id(), backend),
+                DeviceComparison.Scope.OURS,
+                null);
     }
 
     /** An adapter in a process of its own can at least tell what it has accepted. */
@@ -130,7 +136,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
         if (context.connection().adapter() != null) {
             throw new BackendRefusedException("this adapter cannot import from its systems");
         }
-        return DeviceConfiguration.of(present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
+        return DeviceConfiguration.of(
+                present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
     }
 
     @Override
@@ -226,14 +233,17 @@ final class AdapterDriver implements Driver, AutoCloseable {
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
-                goal, context.state(goal.now()), !context.policy().correctsDrift() && context.connection().adapter() == null);
+                goal,
+                context.state(goal.now()),
+                !context.policy().correctsDrift() && context.connection().adapter() == null);
         Plan plan = context.connection().exclusive()
                 ? exclusive(goal, route)
-                : new ChangePlanner(context.state(goal.now()), term).shared(
-                        Restoration.none(route, List.of()),
-                        context.claimsOn(goal.to()),
-                        new ChangePlanner.Options(goal.waiting().whole()),
-                        new DeviceReads(context.id(), backend));
+                : new ChangePlanner(context.state(goal.now()), term)
+                        .shared(
+                                Restoration.none(route, List.of()),
+                                context.claimsOn(goal.to()),
+                                new ChangePlanner.Options(goal.waiting().whole()),
+                                new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal);
         return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
                 .correcting(drift(goal));
@@ -241,7 +251,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     /** After a failure the adapter may have lost its files, so it gets everything. */
     private Plan exclusive(Goal goal, Route route) {
-        
+
         BackendChange change =
                 route.isWhole() || goal.known().hasFailed() || route.from().size() > 1
                         ? Difference.whole(term, goal.to())
@@ -315,7 +325,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
             throw e;
         }
         confirmed(goal, plan);
-        boolean leavesDrift = change.marks() != null && change.marks().undoesImport() && !context.policy().correctsDrift();
+        boolean leavesDrift = change.marks() != null
+                && change.marks().undoesImport()
+                && !context.policy().correctsDrift();
         return new Outcome.Confirmed(goal, plan, leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
     }
 

@@ -133,7 +133,10 @@ final class AdapterResults {
         if (earlier.message().isEmpty() || earlier.revision().equals(sent.revision())) {
             return earlier.message().isEmpty() ? "" : words(remarks());
         }
-        List<Path> edited = log.transaction(earlier.index()).map(one -> one.targets().get(backend.target())).stream()
+        List<Path> edited = log
+                .transaction(earlier.index())
+                .map(one -> one.targets().get(backend.target()))
+                .stream()
                 .flatMap(change -> change.edits().stream().map(Edit::path))
                 .toList();
         return exceptions(new Backlog.Step(earlier.revision(), earlier.index(), edited));

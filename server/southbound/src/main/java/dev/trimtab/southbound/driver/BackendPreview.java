@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackendPreview(String backend, String system, Outcome outcome, String text, List<Conflict> conflicts) {
     /** A node at which a device has something else than the configuration. The values are JSON, or null for none; secrets are masked. */
-    public record Conflict(Path path, @Nullable String device, @Nullable String configured, @Nullable String next) {}
+    public record Conflict(
+            Path path,
+            @Nullable String device,
+            @Nullable String configured,
+            @Nullable String next) {}
 
     public BackendPreview(String backend, String system, Outcome outcome, String text) {
         this(backend, system, outcome, text, List.of());

@@ -84,7 +84,9 @@ final class ConfirmationGate {
     Optional<Revision> cut(Goal goal) {
         Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
         List<LoggedChange> changes =
-                marks.hasUndo(goal.to().target(), from, goal.to().revision()) ? untried(goal.changes(context)) : List.of();
+                marks.hasUndo(goal.to().target(), from, goal.to().revision())
+                        ? untried(goal.changes(context))
+                        : List.of();
         return IntStream.range(1, changes.size())
                 .filter(i -> onlyReleases(changes.get(i).lineage())
                         != onlyReleases(changes.getFirst().lineage()))

@@ -66,7 +66,8 @@ final class Deliveries implements AutoCloseable {
         if (poller.getState() == Thread.State.NEW) {
             context.results()
                     .undelivered(context.id())
-                    .forEach(result -> open.put(result.index(), new Followed(result, remarks.exceptions(result, sent))));
+                    .forEach(
+                            result -> open.put(result.index(), new Followed(result, remarks.exceptions(result, sent))));
             poller.start();
         }
     }

@@ -55,7 +55,7 @@ final class DeviceDriver implements Driver {
     private final StartupSaver saver;
     private final long term;
     private final ChangeSender sender;
-    
+
     private final ResultRecorder recorder;
 
     /** Null unless the device waits for a confirmation. */
@@ -81,7 +81,7 @@ final class DeviceDriver implements Driver {
         this.hold = hold;
         this.term = parts.term();
         this.sender = new ChangeSender(context, backend);
-        
+
         this.recorder = new ResultRecorder(context, backlog);
     }
 
@@ -103,7 +103,8 @@ final class DeviceDriver implements Driver {
     public DeviceConfiguration discover(TargetSnapshot present)
             throws BackendRefusedException, BackendUnavailableException {
         hold.requireImportable(present);
-        return DeviceConfiguration.of(present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
+        return DeviceConfiguration.of(
+                present, new DeviceReads(context.id(), backend), context.state(), context.isIncluded(present));
     }
 
     @Override
@@ -112,7 +113,9 @@ final class DeviceDriver implements Driver {
         return new DevicePreview(planner(context.state()), change, present).all(operations -> {
             List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, operations));
             if (!operations.isEmpty()) {
-                StartupSaver.warning(context, backend).ifPresent(text -> all.add(new BackendPreview(context.id().name(), "", BackendPreview.Outcome.CHANGE, "! " + text + "\n")));
+                StartupSaver.warning(context, backend)
+                        .ifPresent(text -> all.add(new BackendPreview(
+                                context.id().name(), "", BackendPreview.Outcome.CHANGE, "! " + text + "\n")));
             }
             return all;
         });
@@ -122,7 +125,8 @@ final class DeviceDriver implements Driver {
     public List<Revocation> revocations(TargetSnapshot configuration)
             throws BackendRefusedException, BackendUnavailableException {
         DevicePlanner planner = planner(context.state());
-        return DeviceAccounts.revoked(configuration, planner.reads(), () -> planner.observe(configuration, false, null));
+        return DeviceAccounts.revoked(
+                configuration, planner.reads(), () -> planner.observe(configuration, false, null));
     }
 
     @Override
@@ -223,11 +227,12 @@ final class DeviceDriver implements Driver {
 
     @Override
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
-        return planner(context.state(goal.now())).plan(
-                goal,
-                goal.changes(context),
-                context.claimsOn(goal.to()),
-                !goal.to().revision().equals(withoutOldValues));
+        return planner(context.state(goal.now()))
+                .plan(
+                        goal,
+                        goal.changes(context),
+                        context.claimsOn(goal.to()),
+                        !goal.to().revision().equals(withoutOldValues));
     }
 
     @Override
@@ -243,7 +248,9 @@ final class DeviceDriver implements Driver {
         }
         TimedCommit commit = timer(goal);
         // No note is needed where each new session replaces the whole configuration.
-        boolean isReplaced = commit == null && context.policy().writesUnread() && context.policy().correctsDrift();
+        boolean isReplaced = commit == null
+                && context.policy().writesUnread()
+                && context.policy().correctsDrift();
         if (!isReplaced && !sent.sending(goal.to())) {
             return new Outcome.Ended();
         }
@@ -301,13 +308,14 @@ final class DeviceDriver implements Driver {
         var readBack = new ReadBack(state, plan.reads());
         ReadBack.Before before = readBack.before(plan);
         try {
-            Evidence evidence = sender.send(goal, planner(state).parts(plan), commit, () -> readBack.after(plan, before));
+            Evidence evidence =
+                    sender.send(goal, planner(state).parts(plan), commit, () -> readBack.after(plan, before));
             if (evidence.status() == TargetResult.Status.DIFFERS) {
                 context.report().differed();
             }
             return evidence;
         } catch (BackendUnavailableException e) {
-            
+
             if ((e.isUnanswered() || backend.session() != session)
                     && TimedCommit.deadline(context, goal.to()).isEmpty()) {
                 probed = commit == null ? null : goal.to().revision();
@@ -365,10 +373,6 @@ final class DeviceDriver implements Driver {
         probed = null;
         withoutOldValues = null;
     }
-
-    
-
-    
 
     private static Optional<Observed.Unknown> doubt(Evidence evidence, boolean hadDoubts) {
         if (!evidence.unknown().isEmpty()) {

@@ -47,12 +47,20 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     private static final int LINES_MAX = 200;
 
     /** @param trial asks the device itself what it would make of the operations */
-    public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial) throws BackendRefusedException, BackendUnavailableException {
+    public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial)
+            throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);
         TargetSnapshot after = Nodes.edited(present, logged.edits());
-        TargetSnapshot base = state().sent().confirmed().filter(one -> one.model().equals(present.model()) && one.revision().compareTo(present.revision()) < 0).orElse(present);
-        List<LoggedChange> waiting = base.revision().equals(present.revision()) ? List.of() : state().history().after(base);
-        var step = new Backlog.Step(change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
+        TargetSnapshot base = state().sent()
+                .confirmed()
+                .filter(one ->
+                        one.model().equals(present.model()) && one.revision().compareTo(present.revision()) < 0)
+                .orElse(present);
+        List<LoggedChange> waiting = base.revision().equals(present.revision())
+                ? List.of()
+                : state().history().after(base);
+        var step = new Backlog.Step(
+                change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
         var goal = new Goal(
                 after,
                 new Backlog.Waiting(List.of(step), after, false, false, null),
@@ -61,27 +69,36 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 present.time());
         Plan plan;
         try {
-            plan = planner
-                    .plan(goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present),  true);
+            plan = planner.plan(
+                    goal, Stream.concat(waiting.stream(), Stream.of(logged)).toList(), state().claimsOn(present), true);
         } catch (BackendRefusedException e) {
             return List.of(new BackendPreview(
                     state().id().name(), "", BackendPreview.Outcome.REFUSED, String.valueOf(e.getMessage())));
         }
         List<BackendPreview> all = new ArrayList<>(trial.apply(plan.change()));
         add(queued(waiting, logged), all);
-        plan.restoration().savings().stream().filter(saving -> saving.change().transaction() == logged.transaction()).forEach(saving -> overwritten(saving, plan, all));
-        add(Streams.concat(undoneImport(logged), unsaved(logged, plan), restored(plan).filter(_ -> logged.lineage().isUndo()), leftBehind(plan), attributed(plan)), all);
+        plan.restoration().savings().stream()
+                .filter(saving -> saving.change().transaction() == logged.transaction())
+                .forEach(saving -> overwritten(saving, plan, all));
+        add(
+                Streams.concat(
+                        undoneImport(logged),
+                        unsaved(logged, plan),
+                        restored(plan).filter(_ -> logged.lineage().isUndo()),
+                        leftBehind(plan),
+                        attributed(plan)),
+                all);
         if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
-}
-            add(
-                    PriorState.returning(state().records().prior(), change, present).stream()
-.filter(saved -> !planner.cannotReturn(saved.instance().path(), present))
-.map(saved -> returns(
-                                    saved.instance().path(),
-                                    JsonWriter.text(saved.instance().schema(), saved.node()))),
-                    all);
- return all;
+        }
+        add(
+                PriorState.returning(state().records().prior(), change, present).stream()
+                        .filter(saved -> !planner.cannotReturn(saved.instance().path(), present))
+                        .map(saved -> returns(
+                                saved.instance().path(),
+                                JsonWriter.text(saved.instance().schema(), saved.node()))),
+                all);
+        return all;
     }
 
     private DeliveryState state() {
@@ -102,38 +119,73 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
 
     /** An import is never sent, and an undo takes the place of what it undoes. */
     private Stream<String> queued(List<LoggedChange> waiting, LoggedChange logged) {
-        Set<Revision> undone = Stream.concat(waiting.stream(), Stream.of(logged)).map(one -> one.lineage().undone()).collect(Collectors.toSet());
+        Set<Revision> undone = Stream.concat(waiting.stream(), Stream.of(logged))
+                .map(one -> one.lineage().undone())
+                .collect(Collectors.toSet());
         List<LoggedChange> ahead = waiting.stream()
-                .filter(one -> !one.isImportAt(state().id()) && !undone.contains(one.revision()) && waiting.stream().noneMatch(other -> other.revision().equals(one.lineage().undone())))
+                .filter(one -> !one.isImportAt(state().id())
+                        && !undone.contains(one.revision())
+                        && waiting.stream()
+                                .noneMatch(other ->
+                                        other.revision().equals(one.lineage().undone())))
                 .toList();
-        return ahead.stream().limit(1).map(first -> "! this waits behind transaction " + first.transaction() + (ahead.size() > 1 ? " and " + (ahead.size() - 1) + " more" : "")
-                + ", which the device has not taken. They are sent together; see 'trimtab targets " + present.target() + "'");
+        return ahead.stream()
+                .limit(1)
+                .map(first -> "! this waits behind transaction " + first.transaction()
+                        + (ahead.size() > 1 ? " and " + (ahead.size() - 1) + " more" : "")
+                        + ", which the device has not taken. They are sent together; see 'trimtab targets "
+                        + present.target() + "'");
     }
 
     private void overwritten(Replay.Saving saving, Plan plan, List<BackendPreview> all) {
         if (saving.nodes().isEmpty()) {
-            all.add(BackendPreview.unknown(state().id(), "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. "
-                    + (state().policy().correctsDrift() ? "The entries that it changes are written whole" : "If an entry that it changes is gone there, it returns with only the changed values")));
+            all.add(
+                    BackendPreview.unknown(
+                            state().id(),
+                            "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. "
+                                    + (state().policy().correctsDrift()
+                                            ? "The entries that it changes are written whole"
+                                            : "If an entry that it changes is gone there, it returns with only the changed values")));
             return;
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
         Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
-            case ABSENT -> Stream.of("! " + node.path() + " is missing on the device").filter(_ -> Nodes.at(plan.to(), node.path()).isEmpty());
-            case ORDER -> Stream.of("! " + node.path() + " has another order on the device" + (plan.restoration().drifted().contains(node.path()) ? "" : "; it gets the configured one"))
-                    .filter(_ -> Stream.of(present, Nodes.edited(present, saving.change().edits())).anyMatch(one -> UserOrder.isOther(Nodes.at(one, node.path()), node.text().lines().toList())));
+            case ABSENT ->
+                Stream.of("! " + node.path() + " is missing on the device")
+                        .filter(_ -> Nodes.at(plan.to(), node.path()).isEmpty());
+            case ORDER ->
+                Stream.of("! " + node.path() + " has another order on the device"
+                                + (plan.restoration().drifted().contains(node.path())
+                                        ? ""
+                                        : "; it gets the configured one"))
+                        .filter(_ -> Stream.of(
+                                        present,
+                                        Nodes.edited(present, saving.change().edits()))
+                                .anyMatch(one -> UserOrder.isOther(
+                                        Nodes.at(one, node.path()),
+                                        node.text().lines().toList())));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
         int count = all.size();
         add(Stream.concat(conflicts.stream().map(node -> line(node, plan)), others), all);
         if (all.size() > count) {
             BackendPreview lines = all.removeLast();
-            all.add(new BackendPreview(lines.backend(), "", lines.outcome(), lines.text(), conflicts.stream().limit(LINES_MAX).map(node -> conflict(node, plan)).toList()));
+            all.add(new BackendPreview(
+                    lines.backend(),
+                    "",
+                    lines.outcome(),
+                    lines.text(),
+                    conflicts.stream()
+                            .limit(LINES_MAX)
+                            .map(node -> conflict(node, plan))
+                            .toList()));
         }
     }
 
     private BackendPreview.Conflict conflict(Node node, Plan plan) {
         Path path = node.path();
-        return new BackendPreview.Conflict(path,
+        return new BackendPreview.Conflict(
+                path,
                 node.kind() == Kind.ABSENT ? null : node.kind() == Kind.UNKNOWN ? Mask.JSON : shown(path, node.text()),
                 Nodes.json(present, path).map(json -> shown(path, json)).orElse(null),
                 Nodes.json(plan.to(), path).map(json -> shown(path, json)).orElse(null));
@@ -141,17 +193,25 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
 
     private String line(Node node, Plan plan) {
         BackendPreview.Conflict values = conflict(node, plan);
-        return "! " + node.path() + switch (node.kind()) {
-            case ABSENT -> " is missing on the device" + (Nodes.isEntity(PathResolver.logged(present.model(), node.path())) ? "; it is written whole" : "");
-            case UNKNOWN -> !node.text().isEmpty()
-                    ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
-                    : values.configured() == null ? " cannot be saved, so an undo will leave it as it is" : " was changed on the device, and cannot be saved";
-            default -> " is " + values.device() + " on the device" + (values.configured() == null ? "" : ", not " + values.configured())
-                    + (values.next() == null ? "; it is deleted" : "; it becomes " + values.next());
-        };
+        return "! " + node.path()
+                + switch (node.kind()) {
+                    case ABSENT ->
+                        " is missing on the device"
+                                + (Nodes.isEntity(PathResolver.logged(present.model(), node.path()))
+                                        ? "; it is written whole"
+                                        : "");
+                    case UNKNOWN ->
+                        !node.text().isEmpty()
+                                ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
+                                : values.configured() == null
+                                        ? " cannot be saved, so an undo will leave it as it is"
+                                        : " was changed on the device, and cannot be saved";
+                    default ->
+                        " is " + values.device() + " on the device"
+                                + (values.configured() == null ? "" : ", not " + values.configured())
+                                + (values.next() == null ? "; it is deleted" : "; it becomes " + values.next());
+                };
     }
-
-    
 
     /** The nodes with an attribute that the change writes in, or whose ordered list it changes. */
     private Stream<String> attributed(Plan plan) {
@@ -186,36 +246,38 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
 
     private Stream<String> unsaved(LoggedChange logged, Plan plan) {
         Revision undone = logged.lineage().undone();
-        return !plan.removed().isEmpty() && !undone.equals(Revision.NONE) && state().history().mayBeUnsaved(undone)
-                ? Stream.of("! this undoes a change from before the upgrade, and deletes " + StateReport.listed(plan.removed())
+        return !plan.removed().isEmpty()
+                        && !undone.equals(Revision.NONE)
+                        && state().history().mayBeUnsaved(undone)
+                ? Stream.of("! this undoes a change from before the upgrade, and deletes "
+                        + StateReport.listed(plan.removed())
                         + ". If release 0.5.0 or older has sent that change, what the device had there was not saved")
                 : Stream.empty();
     }
 
     private Stream<String> restored(Plan plan) {
-        
-        return plan.restoration().restored().stream()
-                
-                .map(node -> {
-                    if (node.kind() == Kind.UNKNOWN) {
-                        return "! " + node.path() + " gets the earlier configured value, since the device's own was not saved";
-                    }
-                    if (node.kind() == Kind.ORDER) {
-                        return "~ " + node.path() + " gets the order that it had on the device";
-                    }
-                    if (node.kind() == Kind.ABSENT) {
-                        return "- " + node.path() + " was missing on the device, and is left out";
-                    }
-                    return node.kind() == Kind.ENTRY
-                                    || Nodes.json(present, node.path()).equals(Optional.of(node.text()))
-                            ? "= " + node.path() + " stays on the device"
-                            : returns(node.path(), node.text());
-                });
+
+        return plan.restoration().restored().stream().map(node -> {
+            if (node.kind() == Kind.UNKNOWN) {
+                return "! " + node.path() + " gets the earlier configured value, since the device's own was not saved";
+            }
+            if (node.kind() == Kind.ORDER) {
+                return "~ " + node.path() + " gets the order that it had on the device";
+            }
+            if (node.kind() == Kind.ABSENT) {
+                return "- " + node.path() + " was missing on the device, and is left out";
+            }
+            return node.kind() == Kind.ENTRY || Nodes.json(present, node.path()).equals(Optional.of(node.text()))
+                    ? "= " + node.path() + " stays on the device"
+                    : returns(node.path(), node.text());
+        });
     }
 
     private String shown(Path path, String json) {
         HashedLeaves hashed = planner.reads().hashed(state().policy());
-        return Nodes.instance(present.model(), path).filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at)).isPresent()
+        return Nodes.instance(present.model(), path)
+                        .filter(at -> at.schema().hasSecrets() || at.schema().isInSecretList() || hashed.contains(at))
+                        .isPresent()
                 ? Mask.JSON
                 : json;
     }
@@ -248,7 +310,11 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         PresentTree device = planner.reads().at(List.copyOf(owned.keySet()), present);
         return owned.entrySet().stream()
                 .flatMap(list -> lines(
-                        new OwnedList(present.model(), list.getKey(), device, planner.reads().areExact()),
+                        new OwnedList(
+                                present.model(),
+                                list.getKey(),
+                                device,
+                                planner.reads().areExact()),
                         member -> list.getValue().contains(member.name())))
                 .sorted();
     }

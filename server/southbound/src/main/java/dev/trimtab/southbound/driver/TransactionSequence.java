@@ -84,7 +84,9 @@ final class TransactionSequence {
                 after,
                 goal.steps().stream()
                         .collect(Collectors.toMap(Backlog.Step::revision, Backlog.Step::transaction, Math::max)));
-        for (int i = changes.size() - 1; i > 0 && changes.get(i).change().migrated().isEmpty(); i--) {
+        for (int i = changes.size() - 1;
+                i > 0 && changes.get(i).change().migrated().isEmpty();
+                i--) {
             LoggedChange before = changes.get(i - 1);
             after = new TargetSnapshot(
                     after.target(),
@@ -97,7 +99,8 @@ final class TransactionSequence {
                             after.model(),
                             TreeEdits.reverse(changes.get(i).change().edits())));
             rebuilt.put(after.revision(), after);
-            if (rebuilt.size() > REBUILT_MAX || (rebuilt.size() > 1 && !backend.features().wantsEachTransaction())) {
+            if (rebuilt.size() > REBUILT_MAX
+                    || (rebuilt.size() > 1 && !backend.features().wantsEachTransaction())) {
                 rebuilt.pollLastEntry();
             }
         }
@@ -118,7 +121,8 @@ final class TransactionSequence {
         boolean isNew = revisions
                 .confirmed()
                 .map(confirmed -> confirmed.revision().compareTo(revision) < 0)
-                .orElseGet(() -> goal.steps().stream().anyMatch(step -> step.revision().equals(revision)));
+                .orElseGet(() ->
+                        goal.steps().stream().anyMatch(step -> step.revision().equals(revision)));
         return !isNew || !backend.features().wantsEachTransaction()
                 ? change
                 : log.transaction(sent.transaction())

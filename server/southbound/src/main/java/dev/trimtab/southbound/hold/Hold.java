@@ -140,7 +140,9 @@ public final class Hold {
             return Reason.RESTORE;
         }
         boolean hasMoved = !trust.location().equals(location);
-        return hasMoved && (trust.hold() == null || trust.hold() == Reason.MIGRATION) ? Reason.NEW_ADDRESS : trust.hold();
+        return hasMoved && (trust.hold() == null || trust.hold() == Reason.MIGRATION)
+                ? Reason.NEW_ADDRESS
+                : trust.hold();
     }
 
     /** Empty if it is not held. Until {@link #begin}, the records say whether it may be. */
@@ -272,7 +274,10 @@ public final class Hold {
                     now.cause,
                     "held since " + now.event + ", because " + why + ". It gets nothing until you "
                             + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
-                            + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION ? "run 'trimtab import " + target + "', or " : canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target
+                            + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION
+                                    ? "run 'trimtab import " + target + "', or "
+                                    : canAdopt ? "adopt what it has, or " : "")
+                            + "run 'trimtab drift " + target
                             + " --correct'");
         }
     }

@@ -65,20 +65,12 @@ public final class DeviceComparison {
 
     /** Only a drift check has a {@code last} comparison. */
     public static Observed of(
-            DeliveryState state,
-            TargetSnapshot given,
-            DeviceReads reads,
-            Scope scope,
-            @Nullable LastComparison last) {
+            DeliveryState state, TargetSnapshot given, DeviceReads reads, Scope scope, @Nullable LastComparison last) {
         return Observed.of(() -> compare(state, given, reads, scope, last));
     }
 
     private static Observed compare(
-            DeliveryState state,
-            TargetSnapshot given,
-            DeviceReads reads,
-            Scope scope,
-            @Nullable LastComparison last)
+            DeliveryState state, TargetSnapshot given, DeviceReads reads, Scope scope, @Nullable LastComparison last)
             throws BackendRefusedException, BackendUnavailableException {
         List<TargetSnapshot> late = state.sent().late().stream()
                 .filter(one -> one.model().equals(given.model()))
@@ -86,7 +78,7 @@ public final class DeviceComparison {
         List<Path> deleted = state.records().deletions().paths();
         List<TargetSnapshot> ours =
                 Stream.concat(Stream.of(given), late.stream()).toList();
-        if (Nodes.tops(given).isEmpty() ) {
+        if (Nodes.tops(given).isEmpty()) {
             reads.requireAnswer(); // there is nothing to compare, but it has to answer
         }
         List<Backend.Reading> answer =
@@ -97,7 +89,9 @@ public final class DeviceComparison {
             inputs = new LastComparison.Inputs(
                     LastComparison.digest(answer),
                     reads.session(),
-                    state.memory().version(), Stream.concat(deleted.stream(), state.records().imports().paths().stream()).toList(),
+                    state.memory().version(),
+                    Stream.concat(deleted.stream(), state.records().imports().paths().stream())
+                            .toList(),
                     given.model().root().marks());
             Optional<Observed.Compared> same = last.find(given, claims, inputs);
             if (same.isPresent()) {
@@ -149,7 +143,8 @@ public final class DeviceComparison {
         if (scope != Scope.EXCLUSIVE) {
             others.stream().filter(this::displacesOurs).forEach(edits::add);
             returned.addAll(addReturned(deleted, extra));
-            returned.addAll(addOverriddenDefaults(others, state.records().imports().paths()));
+            returned.addAll(
+                    addOverriddenDefaults(others, state.records().imports().paths()));
         }
         var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope == Scope.EXCLUSIVE) {
@@ -163,7 +158,9 @@ public final class DeviceComparison {
         forgetShown();
         isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
         edits.removeIf(state::isEnvironment);
-        boolean deletesMost = scope == Scope.EXCLUSIVE && deletesMost(others, given) && deletesMost(others, state.withLaterChanges(given));
+        boolean deletesMost = scope == Scope.EXCLUSIVE
+                && deletesMost(others, given)
+                && deletesMost(others, state.withLaterChanges(given));
         return new Observed.Compared(
                 edits,
                 List.of(),
@@ -190,9 +187,11 @@ public final class DeviceComparison {
     }
 
     private boolean deletesMost(List<Edit.Delete> others, TargetSnapshot configuration) {
-        long lost = others.stream().flatMap(edit -> PathResolver.expand(given.model(), edit.path(), present.root()).stream())
+        long lost = others.stream()
+                .flatMap(edit -> PathResolver.expand(given.model(), edit.path(), present.root()).stream())
                 .filter(node -> Nodes.at(configuration, node.instance().path()).isEmpty())
-                .mapToLong(node -> Nodes.leaves(node.node())).sum();
+                .mapToLong(node -> Nodes.leaves(node.node()))
+                .sum();
         return lost > FEW_VALUES && 2 * lost > Nodes.leaves(present.root());
     }
 
@@ -204,8 +203,10 @@ public final class DeviceComparison {
                         && !differing.contains(edit.path())
                         && !settings.isStrict(edit.path())
                         && Nodes.at(given, edit.path()).isEmpty()
-                        && PathResolver.expand(given.model(), edit.path(), given.root(), given.existence(), false).stream()
-                                .anyMatch(implied -> Nodes.isValue(implied.instance().schema())))
+                        && PathResolver.expand(given.model(), edit.path(), given.root(), given.existence(), false)
+                                .stream()
+                                .anyMatch(implied ->
+                                        Nodes.isValue(implied.instance().schema())))
                 .toList();
         edits.addAll(found);
         return found.stream().map(Edit::path).toList();

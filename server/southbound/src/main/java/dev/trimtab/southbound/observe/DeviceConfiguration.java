@@ -53,8 +53,8 @@ public record DeviceConfiguration(
     public static DeviceConfiguration of(TargetSnapshot now, DeviceReads reads, DeliveryState state, boolean isIncluded)
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = now.model();
-        PresentTree present = reads.hashed(state.policy())
-                .withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), null));
+        PresentTree present =
+                reads.hashed(state.policy()).withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), null));
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
         filter.skipUnfit(present.foreign());
         var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);
@@ -69,7 +69,7 @@ public record DeviceConfiguration(
         // Stored without its attribute, a deactivated node would count as active.
         unseen.removeIf(edit -> present.hasAttribute(edit.path()));
         filter.keep(unseen);
-        
+
         filter.skipMisfits(isIncluded);
         return new DeviceConfiguration(
                 new String(Difference.json(model.root(), filter.rest().root()), StandardCharsets.UTF_8),

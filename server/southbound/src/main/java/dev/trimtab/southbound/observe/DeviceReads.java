@@ -57,7 +57,7 @@ public final class DeviceReads {
     private @Nullable PresentTree touched;
 
     private Set<Path> covered = Set.of();
- private final List<PresentTree> decoded = new ArrayList<>();
+    private final List<PresentTree> decoded = new ArrayList<>();
 
     private final Set<Violation> foreign = new LinkedHashSet<>();
     private final Set<Path> attributed = new HashSet<>();
@@ -90,7 +90,10 @@ public final class DeviceReads {
 
     /** As {@link PresentTree#isUnderstood}. An exact read that has only the top nodes of other modules says that ours are empty. */
     public boolean isUnderstood(PresentTree present) {
-        return present.isUnderstood() || (areExact() && present.foreign().stream().allMatch(one -> one.path().elements().size() == 1));
+        return present.isUnderstood()
+                || (areExact()
+                        && present.foreign().stream()
+                                .allMatch(one -> one.path().elements().size() == 1));
     }
 
     public Backend.Habits habits() {
@@ -187,7 +190,7 @@ public final class DeviceReads {
                     ? readable(model, Stream.concat(places.stream().map(Path::parent), entries.stream()))
                     : paths;
             touched = at(asked, intended);
- decoded.add(touched);
+            decoded.add(touched);
             covered = Set.copyOf(asked);
         }
         return touched;
@@ -200,9 +203,18 @@ public final class DeviceReads {
     /** Whether the device has another case of a choice around a node, and none of some configurations has that. */
     public boolean showsOtherCase(Instance node, TargetSnapshot intended, List<TargetSnapshot> ours) {
         List<Instance> others = Nodes.otherCases(intended.model(), node).stream()
-                .filter(other -> ours.stream().allMatch(one -> Nodes.at(one, other.path()).isEmpty())).toList();
-        return !others.isEmpty() && optional(() -> beforeWriting(others.stream().map(Instance::path).toList(), intended)).stream()
-                .anyMatch(present -> others.stream().anyMatch(other -> present.tree().readNode(other.id()).filter(value -> !Nodes.isDefault(other.schema(), value)).isPresent()));
+                .filter(other -> ours.stream()
+                        .allMatch(one -> Nodes.at(one, other.path()).isEmpty()))
+                .toList();
+        return !others.isEmpty()
+                && optional(() -> beforeWriting(
+                                others.stream().map(Instance::path).toList(), intended))
+                        .stream()
+                        .anyMatch(present -> others.stream()
+                                .anyMatch(other -> present.tree()
+                                        .readNode(other.id())
+                                        .filter(value -> !Nodes.isDefault(other.schema(), value))
+                                        .isPresent()));
     }
 
     /** Whether a read before writing has shown a node as configuration. */

@@ -81,7 +81,9 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     /** Whether a leaf is known to be stored in another form, or is never revealed. Any other secret may be shown as it was sent. */
     public boolean isPassword(Instance at) {
         SchemaNode leaf = at.schema();
-        return Nodes.isValue(leaf) && (leaf.hasWriteOnly() || habits.hashes().test(leaf)
+        return Nodes.isValue(leaf)
+                && (leaf.hasWriteOnly()
+                        || habits.hashes().test(leaf)
                         || settings.isHashed(at.path())
                         || (leaf.kind() != SchemaNode.Kind.ANYDATA && isCryptHash(leaf.type()))
                         || hasOpenConfigMark(leaf));
@@ -114,8 +116,8 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                     if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
                         boolean isMask = value instanceof Value.Text(String text) && isMasked(at, '"' + text + '"');
-                        if (isMask || (contains(at) && !leaf.isKey() )) {
- Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
+                        if (isMask || (contains(at) && !leaf.isKey())) {
+                            Instance node = leaf.isKey() ? PathResolver.logged(model, path.parent()) : at;
                             TreeEdits.delete(draft, node);
                             foreign.add(new Violation(
                                     node.path(),

@@ -48,15 +48,31 @@ public sealed interface Observed {
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
             List<Edit.Delete> others,
-            boolean isConclusive, boolean deletesMost, String remark) implements Observed {
+            boolean isConclusive,
+            boolean deletesMost,
+            String remark)
+            implements Observed {
         /** Differences with nothing more to them. */
         public static Compared of(List<Edit> edits, List<Edit> unfit, List<Path> unknown, boolean hasLostMost) {
-            return new Compared(edits, unfit, Set.of(), List.of(), unknown, Set.of(), Set.of(), Map.of(), hasLostMost, List.of(), true, false, "");
+            return new Compared(
+                    edits,
+                    unfit,
+                    Set.of(),
+                    List.of(),
+                    unknown,
+                    Set.of(),
+                    Set.of(),
+                    Map.of(),
+                    hasLostMost,
+                    List.of(),
+                    true,
+                    false,
+                    "");
         }
 
         public static String tooManyDeletes(TargetId target) {
-            return "a correction would delete most of the values on the exclusive device. Keep them with 'trimtab import " + target
-                    + "', or delete them with 'trimtab drift " + target + " --correct --delete-most'";
+            return "a correction would delete most of the values on the exclusive device. Keep them with 'trimtab import "
+                    + target + "', or delete them with 'trimtab drift " + target + " --correct --delete-most'";
         }
 
         public Stream<Edit> differences() {
@@ -74,7 +90,10 @@ public sealed interface Observed {
                     Set.copyOf(returned),
                     Map.copyOf(orders),
                     hasLostMost,
-                    List.of(), isConclusive, deletesMost, remark);
+                    List.of(),
+                    isConclusive,
+                    deletesMost,
+                    remark);
         }
 
         /** The differences that a correction overwrites. */

@@ -55,7 +55,9 @@ public final class ReportedDrift {
                 Map.of(),
                 hasLostMost,
                 List.of(),
-                findings.unknown().isEmpty(), false, findings.unknown().isEmpty() ? "" : "a system could not be compared: " + findings.unknown());
+                findings.unknown().isEmpty(),
+                false,
+                findings.unknown().isEmpty() ? "" : "a system could not be compared: " + findings.unknown());
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -69,8 +69,14 @@ public final class Backlog {
             @Nullable TargetSnapshot newest,
             boolean incomplete,
             boolean whole,
-            @Nullable Principal requester, boolean isForced) {
-        public Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole, @Nullable Principal requester) {
+            @Nullable Principal requester,
+            boolean isForced) {
+        public Waiting(
+                List<Step> steps,
+                @Nullable TargetSnapshot newest,
+                boolean incomplete,
+                boolean whole,
+                @Nullable Principal requester) {
             this(steps, newest, incomplete, whole, requester, false);
         }
 
@@ -86,7 +92,9 @@ public final class Backlog {
                             .toList(),
                     last,
                     incomplete,
-                    whole, requester, isForced);
+                    whole,
+                    requester,
+                    isForced);
         }
     }
 
@@ -119,7 +127,7 @@ public final class Backlog {
         if (steps.size() < CHANGES_MAX) {
             List<Path> touched = change.edits().stream().map(Edit::path).toList();
             steps.add(new Step(newest.revision(), change.transaction(), touched));
-            } else {
+        } else {
             forgotten = newest.revision();
         }
         signal();
@@ -165,7 +173,8 @@ public final class Backlog {
                 newest,
                 forgotten != null,
                 asked > answered,
-                requested > answered ? requester : null, isForced);
+                requested > answered ? requester : null,
+                isForced);
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */

@@ -33,14 +33,25 @@ public record ChangePlanner(DeliveryState state, long term) {
      * @param cannotReturn selects the saved values of services that stay away
      */
     public record Options(
-            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted, List<LoggedChange> changes, Predicate<Path> cannotReturn) {
+            boolean isCorrection,
+            Map<Path, List<String>> orders,
+            boolean writesOldValues,
+            List<Path> unwanted,
+            List<LoggedChange> changes,
+            Predicate<Path> cannotReturn) {
         public Options(boolean isCorrection) {
             this(isCorrection, Map.of(), true, List.of(), List.of(), _ -> false);
         }
 
         Options deleting(List<Path> more) {
-            return new Options(isCorrection, orders, writesOldValues, Stream.concat(unwanted.stream(), more.stream()).toList(), changes, cannotReturn);
-}
+            return new Options(
+                    isCorrection,
+                    orders,
+                    writesOldValues,
+                    Stream.concat(unwanted.stream(), more.stream()).toList(),
+                    changes,
+                    cannotReturn);
+        }
     }
 
     /** Touches only what the server has set. */
@@ -66,7 +77,8 @@ public record ChangePlanner(DeliveryState state, long term) {
                     .forEach(node -> leftBehind.put(node.instance().path(), LeftBehind.UNRESTORED));
         }
         return new Plan(
-                diff.change(term), restoration.keeping(diff.keptDrift()),
+                diff.change(term),
+                restoration.keeping(diff.keptDrift()),
                 diff.places(),
                 diff.removed(),
                 leftBehind,

@@ -39,7 +39,8 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         return DeviceComparison.of(
                 state,
                 state.withImports(configuration),
-                reads, state.policy().isExclusive() ? Scope.EXCLUSIVE : shared,
+                reads,
+                state.policy().isExclusive() ? Scope.EXCLUSIVE : shared,
                 last);
     }
 
@@ -60,26 +61,45 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         }
         Observed.Compared found = restoration.route().isWhole() && !isMigration ? compare(goal) : null;
         Correction correction = goal.waiting().correction();
-        boolean releases = policy.isExclusive() && changes.stream().anyMatch(one -> one.isImportAt(state.id()) && one.lineage().isUndo());
+        boolean releases = policy.isExclusive()
+                && changes.stream()
+                        .anyMatch(one ->
+                                one.isImportAt(state.id()) && one.lineage().isUndo());
         List<Edit> drift = found == null
                 ? List.of()
                 : found.correctable(correction).stream()
                         .filter(edit -> !(releases && edit instanceof Edit.Delete) && !isOwnValue(edit, goal))
                         .toList();
-        boolean mayReplace = policy.isExclusive() && !isMigration && (found == null || !(releases || found.withholds(correction)));
+        boolean mayReplace =
+                policy.isExclusive() && !isMigration && (found == null || !(releases || found.withholds(correction)));
 
-        var options = new ChangePlanner.Options(goal.waiting().whole() && !isMigration, restoration.orders(), writesOldValues,
+        var options = new ChangePlanner.Options(
+                goal.waiting().whole() && !isMigration,
+                restoration.orders(),
+                writesOldValues,
                 drift.stream()
-                        .filter(edit -> edit instanceof Edit.Delete && Nodes.at(restoration.route().to(), edit.path()).isEmpty())
+                        .filter(edit -> edit instanceof Edit.Delete
+                                && Nodes.at(restoration.route().to(), edit.path())
+                                        .isEmpty())
                         .map(Edit::path)
-                        .filter(path -> policy.isExclusive() || requireNonNull(found).returned().contains(path))
+                        .filter(path -> policy.isExclusive()
+                                || requireNonNull(found).returned().contains(path))
                         .toList(),
-                changes, node -> cannotReturn(node, goal.to()));
-        Plan plan = write(isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration, claims, options, mayReplace);
+                changes,
+                node -> cannotReturn(node, goal.to()));
+        Plan plan = write(
+                isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
+                claims,
+                options,
+                mayReplace);
         Set<Path> gone = new GoneEntries(state, reads).in(plan, goal.to());
         if (!gone.isEmpty()) {
             Restoration whole = restoration.lacking(gone, goal.to());
- plan = write(whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())), claims, options, mayReplace);
+            plan = write(
+                    whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())),
+                    claims,
+                    options,
+                    mayReplace);
         }
         return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
     }
@@ -90,12 +110,17 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
         Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
         var replay = new Replay(state, reads, route, changes);
-        if (!goal.followsSteps() && state.sent().confirmed().filter(last -> state.history().hasForgottenUndo(last.revision(), changes, goal.to())).isPresent()) {
+        if (!goal.followsSteps()
+                && state.sent()
+                        .confirmed()
+                        .filter(last -> state.history().hasForgottenUndo(last.revision(), changes, goal.to()))
+                        .isPresent()) {
             route.removed().stream()
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
-        Restoration replayed = replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), writesOldValues);
+        Restoration replayed =
+                replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), writesOldValues);
         return replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
     }
 
@@ -114,7 +139,10 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
             } else if (state.policy().writesUnread() || replacesOnlyOurs(replacing)) {
                 return replacing.with(Difference.forDevice(replacing.change(), replacing.from(), replacing.to()));
             } else {
-                deletedWhole = replacing.removed().stream().filter(path -> Nodes.isEntity(PathResolver.logged(replacing.to().model(), path))).toList();
+                deletedWhole = replacing.removed().stream()
+                        .filter(path -> Nodes.isEntity(
+                                PathResolver.logged(replacing.to().model(), path)))
+                        .toList();
             }
         }
         Plan plan = planner.shared(restoration, claims, options.deleting(deletedWhole), reads);
@@ -128,20 +156,32 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     /** Whether the device has no drift at the places of a plan, and services have nothing to give back. */
     private boolean replacesOnlyOurs(Plan plan) {
         TargetSnapshot to = plan.to();
-        List<Path> places = plan.change().replacements().stream().map(BackendChange.Replacement::path).toList();
+        List<Path> places = plan.change().replacements().stream()
+                .map(BackendChange.Replacement::path)
+                .toList();
         return plan.restoration().drifted().isEmpty()
-                && plan.restoration().savings().stream().allMatch(saving -> saving.named().isEmpty())
+                && plan.restoration().savings().stream()
+                        .allMatch(saving -> saving.named().isEmpty())
                 && state.records().prior().read().isEmpty()
-                && reads.optional(() -> reads.beforeWriting(places, to)).stream().allMatch(present -> places.stream()
-                        .map(place -> PathResolver.logged(to.model(), place))
-                        .filter(at -> at.schema().kind() != SchemaNode.Kind.LEAF)
-                        .allMatch(at -> plan.from().stream().anyMatch(one -> UserOrder.isSame(one.read(at.id()).orElse(null), present.tree().readNode(at.id()).orElse(null)))));
+                && reads.optional(() -> reads.beforeWriting(places, to)).stream()
+                        .allMatch(present -> places.stream()
+                                .map(place -> PathResolver.logged(to.model(), place))
+                                .filter(at -> at.schema().kind() != SchemaNode.Kind.LEAF)
+                                .allMatch(at -> plan.from().stream()
+                                        .anyMatch(one -> UserOrder.isSame(
+                                                one.read(at.id()).orElse(null),
+                                                present.tree().readNode(at.id()).orElse(null)))));
     }
 
     /** Whether a value that a service has overwritten stays away, since somebody has deleted its entry or chosen another case. */
     public boolean cannotReturn(Path node, TargetSnapshot intended) {
-        List<TargetSnapshot> sent = Route.allSent(state).stream().filter(one -> one.model().equals(intended.model())).toList();
-        return sent.stream().anyMatch(one -> new GoneEntries(state, reads).around(node, List.of(one)).isPresent())
+        List<TargetSnapshot> sent = Route.allSent(state).stream()
+                .filter(one -> one.model().equals(intended.model()))
+                .toList();
+        return sent.stream()
+                        .anyMatch(one -> new GoneEntries(state, reads)
+                                .around(node, List.of(one))
+                                .isPresent())
                 || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
     }
 
@@ -149,25 +189,40 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     public List<BackendChange> parts(Plan plan) {
         return state.policy().isAtomic()
                 ? List.of(plan.change())
-                : ChangeParts.of(plan.change(), plan.to().model(), state.policy().messages().bytesMax(), reads.encoding());
+                : ChangeParts.of(
+                        plan.change(),
+                        plan.to().model(),
+                        state.policy().messages().bytesMax(),
+                        reads.encoding());
     }
 
     /** Compares the device with the last configuration that it was sent. Null if that fails, or makes no difference to the plan. */
     private Observed.@Nullable Compared compare(Goal goal) {
-        Optional<TargetSnapshot> confirmed = state.sent().confirmed().filter(one -> one.model().equals(goal.to().model()));
-        boolean isNeeded = confirmed.isPresent() || !state.policy().isAtomic() || (state.policy().isExclusive() && state.policy().readsBack());
+        Optional<TargetSnapshot> confirmed = state.sent()
+                .confirmed()
+                .filter(one -> one.model().equals(goal.to().model()));
+        boolean isNeeded = confirmed.isPresent()
+                || !state.policy().isAtomic()
+                || (state.policy().isExclusive() && state.policy().readsBack());
         return isNeeded && observe(lastSent(goal), false, null) instanceof Observed.Compared found ? found : null;
     }
 
     private TargetSnapshot lastSent(Goal goal) {
-        return state.sent().confirmed().map(_ -> state.sent().snapshots().getLast()).filter(one -> one.model().equals(goal.to().model())).orElse(goal.to());
+        return state.sent()
+                .confirmed()
+                .map(_ -> state.sent().snapshots().getLast())
+                .filter(one -> one.model().equals(goal.to().model()))
+                .orElse(goal.to());
     }
 
     /** Whether a difference is no drift, since another configuration of ours has just what the device has. */
     private boolean isOwnValue(Edit difference, Goal goal) {
         Instance at = PathResolver.logged(goal.to().model(), difference.path());
         return Stream.concat(Route.allSent(state).stream(), Stream.of(goal.to()))
-                .filter(one -> one.model().equals(goal.to().model()) && !one.revision().equals(lastSent(goal).revision()))
-                .anyMatch(one -> one.read(at.id()).map(node -> JsonWriter.text(at.schema(), node)).equals(Optional.ofNullable(difference.before())));
+                .filter(one -> one.model().equals(goal.to().model())
+                        && !one.revision().equals(lastSent(goal).revision()))
+                .anyMatch(one -> one.read(at.id())
+                        .map(node -> JsonWriter.text(at.schema(), node))
+                        .equals(Optional.ofNullable(difference.before())));
     }
 }

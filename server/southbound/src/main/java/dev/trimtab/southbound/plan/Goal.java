@@ -60,6 +60,4 @@ public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSt
                 .filter(last -> last.revision().equals(to.revision()))
                 .isPresent();
     }
-
-    
 }

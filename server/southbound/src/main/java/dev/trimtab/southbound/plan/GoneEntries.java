@@ -44,24 +44,42 @@ final class GoneEntries {
      * @throws BackendRefusedException if the policy does not allow to write one of them again
      */
     Set<Path> in(Plan plan, TargetSnapshot configuration) throws BackendRefusedException {
-        if (plan.restoration().route().isWhole() || state.policy().writesUnread() || !Route.haveModel(plan.from(), plan.to())) {
+        if (plan.restoration().route().isWhole()
+                || state.policy().writesUnread()
+                || !Route.haveModel(plan.from(), plan.to())) {
             return Set.of();
         }
         boolean mayRewrite = state.policy().correctsDrift() || !state.policy().readsBack();
         TargetSnapshot to = plan.to();
         List<Path> written = plan.places().stream()
-                .filter(place -> Nodes.at(to, place).stream().anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))))
+                .filter(place -> Nodes.at(to, place).stream()
+                        .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))))
                 .toList();
-        List<Path> unseen = written.stream().flatMap(node -> sent(node, plan.from()).limit(1)).distinct()
-                .filter(entry -> !reads.hasShown(entry) && isSmall(to, entry)).map(Instance::path).toList();
-        boolean isUnread = !unseen.isEmpty() && reads.optional(() -> reads.beforeWriting(List.of(), unseen, to)).filter(reads::isUnderstood).isEmpty();
-        List<Path> gone = ChangedPaths.outermost(isUnread
-                ? unseen.stream().filter(_ -> state.policy().correctsDrift()).toList()
-                : written.stream().flatMap(node -> around(node, plan.from()).stream()).toList());
-        List<Path> configured = gone.stream().filter(entry -> !Nodes.at(configuration, entry).isEmpty()).toList();
+        List<Path> unseen = written.stream()
+                .flatMap(node -> sent(node, plan.from()).limit(1))
+                .distinct()
+                .filter(entry -> !reads.hasShown(entry) && isSmall(to, entry))
+                .map(Instance::path)
+                .toList();
+        boolean isUnread = !unseen.isEmpty()
+                && reads.optional(() -> reads.beforeWriting(List.of(), unseen, to))
+                        .filter(reads::isUnderstood)
+                        .isEmpty();
+        List<Path> gone = ChangedPaths.outermost(
+                isUnread
+                        ? unseen.stream()
+                                .filter(_ -> state.policy().correctsDrift())
+                                .toList()
+                        : written.stream()
+                                .flatMap(node -> around(node, plan.from()).stream())
+                                .toList());
+        List<Path> configured = gone.stream()
+                .filter(entry -> !Nodes.at(configuration, entry).isEmpty())
+                .toList();
         if (!configured.isEmpty() && !mayRewrite) {
             String drift = "'trimtab drift " + configuration.target();
-            throw new BackendRefusedException("nothing is sent, since the device does not show " + StateReport.listed(configured)
+            throw new BackendRefusedException("nothing is sent, since the device does not show "
+                    + StateReport.listed(configured)
                     + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
                     + " --correct', or undo this change and accept the deletion with " + drift + " --adopt'");
         }
@@ -70,7 +88,10 @@ final class GoneEntries {
 
     /** The outermost entry around a node that all of some configurations have, and that the device is known to lack. */
     Optional<Path> around(Path node, List<TargetSnapshot> sent) {
-        return sent(node, sent).takeWhile(entry -> isGone(entry, sent.getLast())).map(Instance::path).reduce((_, outer) -> outer);
+        return sent(node, sent)
+                .takeWhile(entry -> isGone(entry, sent.getLast()))
+                .map(Instance::path)
+                .reduce((_, outer) -> outer);
     }
 
     /** The entries and containers with presence above a node that all of some configurations have, the innermost first. */
@@ -79,9 +100,13 @@ final class GoneEntries {
             return Stream.empty();
         }
         LoadedModel model = sent.getLast().model();
-        return Stream.iterate(Nodes.entityAround(model, node), Optional::isPresent, inner -> Nodes.entityAround(model, inner.orElseThrow().path()))
+        return Stream.iterate(
+                        Nodes.entityAround(model, node),
+                        Optional::isPresent,
+                        inner -> Nodes.entityAround(model, inner.orElseThrow().path()))
                 .map(Optional::orElseThrow)
-                .filter(entry -> sent.stream().allMatch(one -> one.read(entry.id()).isPresent()));
+                .filter(entry ->
+                        sent.stream().allMatch(one -> one.read(entry.id()).isPresent()));
     }
 
     /** What the device has never shown, cannot show now, or shows in a form that cannot be decoded, is not gone. */
@@ -93,19 +118,30 @@ final class GoneEntries {
         if (state.memory().hides(entry.path()) || reads.hasShown(entry)) {
             return false;
         }
-        List<Path> key = entry.schema().keyNodes().stream().limit(1).map(leaf -> entry.path().child(leaf.name())).toList();
+        List<Path> key = entry.schema().keyNodes().stream()
+                .limit(1)
+                .map(leaf -> entry.path().child(leaf.name()))
+                .toList();
         if (!isSmall(configuration, entry)
-                && reads.optional(() -> reads.at(key, configuration)).flatMap(present -> present.tree().readNode(entry.id())).isPresent()) {
+                && reads.optional(() -> reads.at(key, configuration))
+                        .flatMap(present -> present.tree().readNode(entry.id()))
+                        .isPresent()) {
             return false;
         }
-        boolean hasConfig = new PresentTree(configuration.intended(), List.of()).configures(entry, reads.areExact()) && !state.memory().hasDoubtsAbout(entry.path());
+        boolean hasConfig = new PresentTree(configuration.intended(), List.of()).configures(entry, reads.areExact())
+                && !state.memory().hasDoubtsAbout(entry.path());
         return reads.optional(() -> reads.beforeWriting(List.of(entry.path()), configuration))
-                .filter(present -> reads.isUnderstood(present) && !present.isUnreadable(entry.path()) && !present.configures(entry, reads.areExact() || !hasConfig))
+                .filter(present -> reads.isUnderstood(present)
+                        && !present.isUnreadable(entry.path())
+                        && !present.configures(entry, reads.areExact() || !hasConfig))
                 .isPresent();
     }
 
     static boolean isSmall(TargetSnapshot configuration, Instance entry) {
-        return configuration.read(entry.id()).filter(node -> leavesLeft(node, SMALL_LEAVES_MAX) >= 0).isPresent();
+        return configuration
+                .read(entry.id())
+                .filter(node -> leavesLeft(node, SMALL_LEAVES_MAX) >= 0)
+                .isPresent();
     }
 
     /** Stops counting at the limit. */
@@ -114,7 +150,8 @@ final class GoneEntries {
             return limit - 1;
         }
         int left = limit;
-        for (Iterator<? extends NormalizedNode> children = parent.body().iterator(); left >= 0 && children.hasNext(); ) {
+        for (Iterator<? extends NormalizedNode> children = parent.body().iterator();
+                left >= 0 && children.hasNext(); ) {
             left = leavesLeft(children.next(), left);
         }
         return left;

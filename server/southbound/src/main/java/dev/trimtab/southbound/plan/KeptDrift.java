@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
-record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
+record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
     /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
     List<Node> find(List<LoggedChange> changes) throws BackendUnavailableException {
         if (route.isWhole() || state.policy().writesUnread()) {
@@ -41,12 +41,13 @@ record KeptDrift(DeliveryState state,  Route route, DeviceReads reads) {
     /** Another value in place of ours is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of it. */
     private boolean wasShown(LoggedChange undo) {
         return state.policy().readsBack()
-                && state.history().before(undo.transaction())
+                && state.history()
+                        .before(undo.transaction())
                         .filter(earlier ->
                                 earlier.revision().equals(undo.lineage().undone()))
                         .findFirst()
                         .filter(undone -> state.history().wasApplied(undone.transaction()))
-.isPresent();
+                        .isPresent();
     }
 
     /** What somebody has set or deleted at the device since the change that an undo takes back. */

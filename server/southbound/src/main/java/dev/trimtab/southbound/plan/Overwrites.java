@@ -39,7 +39,6 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
             if (changed.after().read(at.id()).isPresent()) {
                 conditions.scope(at.path()).ifPresent(places::add);
-                
             }
             return !at.isEntry();
         });
@@ -67,7 +66,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Path> lists = new HashMap<>();
- var gone = new GoneEntries(state, reads);
+        var gone = new GoneEntries(state, reads);
         Map<Path, Path> displaced = new LinkedHashMap<>();
         List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
@@ -84,8 +83,9 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 }
             }
             if (changed.after().read(at.id()).isPresent()) {
- written.add(at);
- gone.around(at.path(), keepsGaps && !isShown && state.policy().readsBack() ? earlier : List.of()).ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+                written.add(at);
+                gone.around(at.path(), keepsGaps && !isShown && state.policy().readsBack() ? earlier : List.of())
+                        .ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             } else if (state.policy().isExclusive() && Nodes.isEntity(at)) {
                 displaced.put(at.path(), at.path());
             }
@@ -106,16 +106,15 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         });
         displaced.putAll(displaced(written, present));
         displaced.forEach((place, cause) -> new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false)
-                        .walk(at -> {
-                            boolean isOurs = earlier.stream()
-                                    .anyMatch(one -> one.read(at.id()).isPresent());
-                            if (!isOurs
-                                    && !Nodes.isDefault(
-                                            at.schema(), shown.read(at.id()).orElseThrow())) {
-                                ChangedNodes.describe(shown, at, cause, nodes);
-                            }
-                            return true;
-                        }));
+                .walk(at -> {
+                    boolean isOurs =
+                            earlier.stream().anyMatch(one -> one.read(at.id()).isPresent());
+                    if (!isOurs
+                            && !Nodes.isDefault(at.schema(), shown.read(at.id()).orElseThrow())) {
+                        ChangedNodes.describe(shown, at, cause, nodes);
+                    }
+                    return true;
+                }));
         return nodes;
     }
 
@@ -123,26 +122,37 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
     private boolean isFirstAt(Instance at, List<TargetSnapshot> earlier, TargetSnapshot shown) {
         Predicate<TargetSnapshot> isAsBefore = one -> ChangedNodes.agree(one, changed.before(), at);
         return earlier.stream().allMatch(isAsBefore)
-                || (earlier.stream().anyMatch(isAsBefore) && !hashed().isPassword(at) && earlier.stream().noneMatch(one -> ChangedNodes.agree(one, shown, at)));
+                || (earlier.stream().anyMatch(isAsBefore)
+                        && !hashed().isPassword(at)
+                        && earlier.stream().noneMatch(one -> ChangedNodes.agree(one, shown, at)));
     }
 
     /** Whether the device has an entry that is new to the configuration elsewhere than the configuration wants it. */
     private boolean movesShownEntry(Instance entry, TargetSnapshot shown) {
         Path list = Nodes.list(entry.path());
-        return UserOrder.isOther(Nodes.at(intended, list), ChangedNodes.order(shown, list, list).text().lines().toList());
+        return UserOrder.isOther(
+                Nodes.at(intended, list),
+                ChangedNodes.order(shown, list, list).text().lines().toList());
     }
-
-    
 
     /** What an undo restores of a secret if the device turns out to show it as it was sent; empty for nothing. */
     private String candidate(Instance at, PresentTree present) {
         String json = present.json(intended.model(), at.path()).orElse(Overwritten.NO_VALUE);
-        return !hashed().contains(at) || hashed().isPassword(at) || hashed().isMasked(at, json) || present.isUnreadable(at.path()) || present.isUnfit(at.path()) ? "" : json;
+        return !hashed().contains(at)
+                        || hashed().isPassword(at)
+                        || hashed().isMasked(at, json)
+                        || present.isUnreadable(at.path())
+                        || present.isUnfit(at.path())
+                ? ""
+                : json;
     }
 
     /** Whether the device has shown our value of a secret as it was sent, and shows no mask now. */
     private boolean isReadable(Instance at, PresentTree present) {
-        return changed.before().read(at.id()).isPresent() && state.policy().readsBack() && state.memory().within(at.path()).isEmpty() && !candidate(at, present).isEmpty();
+        return changed.before().read(at.id()).isPresent()
+                && state.policy().readsBack()
+                && state.memory().within(at.path()).isEmpty()
+                && !candidate(at, present).isEmpty();
     }
 
     /** A password may be set although the device shows nothing: in an entry of others, or beside its hash. */
@@ -155,7 +165,9 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                         || state.memory().hides(path))) {
             return true;
         }
-        return hashed().contains(at) && !isReadable(at, present) && (isShown
+        return hashed().contains(at)
+                && !isReadable(at, present)
+                && (isShown
                         || changed.before().read(at.id()).isPresent()
                         || PathResolver.expand(intended.model(), path.parent().child(PathElement.ANY), present.root())
                                 .stream()
@@ -244,12 +256,16 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
 
     /** No password is stored. */
     Node storable(Node node) {
-        return node.kind() == Kind.VALUE && !isStorable(PathResolver.logged(intended.model(), node.path()), node) ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())
+        return node.kind() == Kind.VALUE && !isStorable(PathResolver.logged(intended.model(), node.path()), node)
+                ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())
                 : node;
     }
 
     private boolean isStorable(Instance at, Node node) {
-        return !hashed().contains(at) || !(hashed().isPassword(at) || hashed().isMasked(at, node.text()) || changed.before().read(at.id()).isEmpty());
+        return !hashed().contains(at)
+                || !(hashed().isPassword(at)
+                        || hashed().isMasked(at, node.text())
+                        || changed.before().read(at.id()).isEmpty());
     }
 
     private HashedLeaves hashed() {

@@ -65,8 +65,10 @@ public record Plan(
     public boolean releasesExclusive(DeliveryState state, Supplier<List<LoggedChange>> changes) {
         return state.policy().isExclusive()
                 && !restoration.released().isEmpty()
-                && changes.get().stream().anyMatch(one -> one.lineage().isUndo()
-                        && (one.isImportAt(state.id()) || one.lineage().undone().equals(Revision.NONE)));
+                && changes.get().stream()
+                        .anyMatch(one -> one.lineage().isUndo()
+                                && (one.isImportAt(state.id())
+                                        || one.lineage().undone().equals(Revision.NONE)));
     }
 
     /** The values and deletions of others that it overwrites. */
@@ -77,17 +79,22 @@ public record Plan(
     /** The same for one of its changes. */
     public Stream<Node> conflicts(Replay.Saving saving) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
-        Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()).forEach(node -> nodes.putIfAbsent(node.path(), node));
-        Set<Path> missing = Set.copyOf(Maps.filterValues(nodes, node -> node.kind() == Kind.ABSENT).keySet());
-        return nodes.values().stream().filter(node -> !ChangedPaths.isWithin(node.path().parent(), missing)).filter(node -> {
- Optional<String> next = Nodes.json(to(), node.path());
-            return switch (node.kind()) {
-                case VALUE -> !next.equals(Optional.of(node.text()));
-                case ABSENT -> !Nodes.at(to(), node.path()).isEmpty();
-                case UNKNOWN -> !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
-                case ENTRY, ORDER -> false;
-            };
-        });
+        Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream())
+                .forEach(node -> nodes.putIfAbsent(node.path(), node));
+        Set<Path> missing = Set.copyOf(
+                Maps.filterValues(nodes, node -> node.kind() == Kind.ABSENT).keySet());
+        return nodes.values().stream()
+                .filter(node -> !ChangedPaths.isWithin(node.path().parent(), missing))
+                .filter(node -> {
+                    Optional<String> next = Nodes.json(to(), node.path());
+                    return switch (node.kind()) {
+                        case VALUE -> !next.equals(Optional.of(node.text()));
+                        case ABSENT -> !Nodes.at(to(), node.path()).isEmpty();
+                        case UNKNOWN ->
+                            !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
+                        case ENTRY, ORDER -> false;
+                    };
+                });
     }
 
     public Plan with(BackendChange other) {

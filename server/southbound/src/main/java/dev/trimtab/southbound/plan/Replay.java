@@ -69,15 +69,11 @@ public final class Replay {
     public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {}
 
     /** Reads the device at most once. */
-    public Replay(
-            DeliveryState state,
-            DeviceReads reads,
-            Route route,
-            List<LoggedChange> changes) {
+    public Replay(DeliveryState state, DeviceReads reads, Route route, List<LoggedChange> changes) {
         this.state = state;
         this.reads = reads;
         this.route = route;
- this.isBatch = changes.size() > 1;
+        this.isBatch = changes.size() > 1;
         this.intended = route.to();
         this.from = new ArrayList<>(route.from());
         if (state.sent().confirmed().isEmpty() && route.isWhole()) {
@@ -85,11 +81,24 @@ public final class Replay {
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
         changes.stream()
-                .filter(change -> change.change().requested().isPresent() && !state.policy().writesUnread() && !change.isImportAt(state.id()) && !state.sent().mayHave(change.revision()))
-                .forEach(change -> rendered.put(change.revision(), new Overwrites(ChangedNodes.of(change, change.edits(), intended, _ -> false), intended, state, reads)));
-        List<Overwrites> all = Stream.concat(unsaved.values().stream(), rendered.values().stream()).toList();
- List<Path> places = all.stream().flatMap(one -> one.places().stream()).toList();
-        Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : reads.optional(() -> reads.beforeWriting(places, all.stream().flatMap(Overwrites::entries).toList(), intended));
+                .filter(change -> change.change().requested().isPresent()
+                        && !state.policy().writesUnread()
+                        && !change.isImportAt(state.id())
+                        && !state.sent().mayHave(change.revision()))
+                .forEach(change -> rendered.put(
+                        change.revision(),
+                        new Overwrites(
+                                ChangedNodes.of(change, change.edits(), intended, _ -> false),
+                                intended,
+                                state,
+                                reads)));
+        List<Overwrites> all = Stream.concat(unsaved.values().stream(), rendered.values().stream())
+                .toList();
+        List<Path> places = all.stream().flatMap(one -> one.places().stream()).toList();
+        Optional<PresentTree> present = places.isEmpty()
+                ? Optional.empty()
+                : reads.optional(() -> reads.beforeWriting(
+                        places, all.stream().flatMap(Overwrites::entries).toList(), intended));
         for (LoggedChange change : changes) {
             if (change.isImportAt(state.id())) {
                 skip(change);
@@ -104,21 +113,30 @@ public final class Replay {
         if (!change.isImportAt(state.id())) {
             return Optional.of(change);
         }
-        List<Edit> edits = change.edits().stream().filter(edit -> isSent(edit, change)).toList();
-        return Optional.of(new LoggedChange(change.transaction(), new TargetChange(change.change().model(), change.revision(), edits))).filter(_ -> !edits.isEmpty());
+        List<Edit> edits =
+                change.edits().stream().filter(edit -> isSent(edit, change)).toList();
+        return Optional.of(new LoggedChange(
+                        change.transaction(), new TargetChange(change.change().model(), change.revision(), edits)))
+                .filter(_ -> !edits.isEmpty());
     }
 
     /** A list that is written as a whole would lose its imported entries. */
     private boolean isSent(Edit edit, LoggedChange ofImport) {
-        return state.policy().adoptsDrift() && ofImport.lineage().isUndo() && edit instanceof Edit.Put
-                && !(ofImport.change().model().equals(intended.model().id()) && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
+        return state.policy().adoptsDrift()
+                && ofImport.lineage().isUndo()
+                && edit instanceof Edit.Put
+                && !(ofImport.change().model().equals(intended.model().id())
+                        && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
     }
 
     /** Whether a node does not return, since the configuration or somebody at the device has another case of its choice by now. */
     private boolean givesWay(Node node) {
         Instance at = PathResolver.logged(intended.model(), node.path());
-        return node.kind() != Kind.ABSENT && intended.read(at.id()).isEmpty()
-                && (Nodes.otherCases(intended.model(), at).stream().anyMatch(other -> intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
+        return node.kind() != Kind.ABSENT
+                && intended.read(at.id()).isEmpty()
+                && (Nodes.otherCases(intended.model(), at).stream()
+                                .anyMatch(other ->
+                                        intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
                         || reads.showsOtherCase(at, intended, from));
     }
 
@@ -127,9 +145,11 @@ public final class Replay {
         Set<Revision> undone =
                 changes.stream().map(change -> change.lineage().undone()).collect(Collectors.toSet());
         Map<Revision, Overwrites> unsaved = new LinkedHashMap<>();
-        for (LoggedChange change : changes.stream().flatMap(one -> sentPart(one).stream()).toList()) {
- Revision revision = change.revision();
-            if (!state.policy().writesUnread() && !change.change().isOnlyRendered()
+        for (LoggedChange change :
+                changes.stream().flatMap(one -> sentPart(one).stream()).toList()) {
+            Revision revision = change.revision();
+            if (!state.policy().writesUnread()
+                    && !change.change().isOnlyRendered()
                     && (state.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {
                 unsaved.put(revision, new Overwrites(nodes(change), intended, state, reads));
             }
@@ -171,7 +191,10 @@ public final class Replay {
 
     /** An undo also deletes what gives way to the values that return, such as another case of their choice. */
     private boolean wasImported(Edit edit, LoggedChange undo) {
-        return state.history().before(undo.transaction()).filter(earlier -> earlier.revision().equals(undo.lineage().undone())).limit(1)
+        return state.history()
+                .before(undo.transaction())
+                .filter(earlier -> earlier.revision().equals(undo.lineage().undone()))
+                .limit(1)
                 .allMatch(undone -> !undone.lineage().isUndo() || edit instanceof Edit.Put);
     }
 
@@ -190,8 +213,6 @@ public final class Replay {
                                 UserOrder.isSame(before, one.read(at.id()).orElse(null)));
     }
 
-    
-
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
         boolean isUndo = change.lineage().isUndo();
         Supplier<Overwrites> overwrites = Suppliers.memoize(
@@ -207,30 +228,49 @@ public final class Replay {
                 || (unsaved != null
                         && present.filter(tree -> unsaved.isMissing(tree, unanswered))
                                 .isPresent())) {
-            boolean isUnread = present.isEmpty() && rendered.containsKey(change.revision()) && !change.edits().isEmpty();
-            Optional<Map<Path, Node>> found = unsaved == null || unsaved.changed().places().isEmpty() ? Optional.<Map<Path, Node>>of(new LinkedHashMap<>()).filter(_ -> !isUnread)
-                            : present.map(tree -> unsaved.in(tree, earlier.stream().map(one -> Nodes.written(one, ofServices)).toList(), !route.isWhole()));
+            boolean isUnread = present.isEmpty()
+                    && rendered.containsKey(change.revision())
+                    && !change.edits().isEmpty();
+            Optional<Map<Path, Node>> found = unsaved == null
+                            || unsaved.changed().places().isEmpty()
+                    ? Optional.<Map<Path, Node>>of(new LinkedHashMap<>()).filter(_ -> !isUnread)
+                    : present.map(tree -> unsaved.in(
+                            tree,
+                            earlier.stream()
+                                    .map(one -> Nodes.written(one, ofServices))
+                                    .toList(),
+                            !route.isWhole()));
             found.ifPresent(nodes -> {
- nodes.replaceAll((_, node) -> overwrites.get().storable(node));
- nodes.putAll(covered);
-});
+                nodes.replaceAll((_, node) -> overwrites.get().storable(node));
+                nodes.putAll(covered);
+            });
             savings.put(
                     change.revision(),
                     new Saving(
                             change,
-                            found.map(nodes -> List.copyOf(nodes.values())), ofServices(change, earlier, present), true));
+                            found.map(nodes -> List.copyOf(nodes.values())),
+                            ofServices(change, earlier, present),
+                            true));
         } else {
             savings.put(change.revision(), new Saving(change, saved(change.revision()), List.of(), false));
         }
         if (change.change().isOnlyRendered() && isBatch) {
- ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
+            ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
                     .filter(node -> isLeafList(node.path()))
-                    .forEach(list -> ofServices.add(list.kind() == Kind.VALUE ? new Edit.Put(list.path(), list.text(), null) : new Edit.Delete(list.path(), "")));
+                    .forEach(list -> ofServices.add(
+                            list.kind() == Kind.VALUE
+                                    ? new Edit.Put(list.path(), list.text(), null)
+                                    : new Edit.Delete(list.path(), "")));
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());
-            restores.replaceAll((_, node) -> node.kind() == Kind.UNKNOWN && isShownAsSent(node, overwrites.get().changed(), present)
-                    ? new Node(node.path(), node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE, node.text(), node.cause())
+            restores.replaceAll((_, node) -> node.kind() == Kind.UNKNOWN
+                            && isShownAsSent(node, overwrites.get().changed(), present)
+                    ? new Node(
+                            node.path(),
+                            node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE,
+                            node.text(),
+                            node.cause())
                     : node);
         }
     }
@@ -238,8 +278,10 @@ public final class Replay {
     /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */
     private boolean isShownAsSent(Node secret, ChangedNodes undo, Optional<PresentTree> present) {
         Instance at = PathResolver.logged(intended.model(), secret.path());
-        return !secret.text().isEmpty() && undo.before().read(at.id()).isPresent()
-                && present.filter(shown -> ChangedNodes.agree(Nodes.with(intended, shown.tree()), undo.before(), at)).isPresent();
+        return !secret.text().isEmpty()
+                && undo.before().read(at.id()).isPresent()
+                && present.filter(shown -> ChangedNodes.agree(Nodes.with(intended, shown.tree()), undo.before(), at))
+                        .isPresent();
     }
 
     /** Their leaf-lists are merged, and their entries keep their positions. */
@@ -249,7 +291,8 @@ public final class Replay {
         return all == null || present.isEmpty()
                 ? List.of()
                 : all.in(present.get(), earlier, true).values().stream()
-                        .filter(node -> isRendered.test(node.cause()) && node.kind() != Kind.ORDER
+                        .filter(node -> isRendered.test(node.cause())
+                                && node.kind() != Kind.ORDER
                                 && !(node.path().equals(node.cause()) && isLeafList(node.path())))
                         .toList();
     }
@@ -275,9 +318,7 @@ public final class Replay {
         Set<Path> open = new HashSet<>();
         changed.walk(at -> open.add(at.path()));
         Set<Revision> undone = new HashSet<>();
-        for (var log = state.history().before(undo.transaction())
-                        .iterator();
-                !open.isEmpty() && log.hasNext(); ) {
+        for (var log = state.history().before(undo.transaction()).iterator(); !open.isEmpty() && log.hasNext(); ) {
             LoggedChange earlier = log.next();
             if (undone.contains(earlier.revision())) {
                 continue;

@@ -49,8 +49,9 @@ public record Restoration(
     static Restoration of(Route route, List<Node> nodes, List<Edit> unwritten, List<Replay.Saving> savings) {
         TargetSnapshot intended = route.to();
         List<Node> restored = nodes.stream()
-                .filter(node -> node.kind() != Kind.UNKNOWN || Nodes.json(intended, node.path()).isPresent())
-.sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
+                .filter(node -> node.kind() != Kind.UNKNOWN
+                        || Nodes.json(intended, node.path()).isPresent())
+                .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
         TargetSnapshot to =
                 Nodes.changed(intended, draft -> restored.forEach(node -> write(node, draft, intended.model())));
@@ -93,23 +94,38 @@ public record Restoration(
                 one -> Nodes.changed(one, draft -> drift.forEach(node -> write(node, draft, one.model())));
         var kept = new Route(
                 route.from().stream().map(asShown).toList(), asShown.apply(route.to()), route.touched(), false);
-        List<Path> all = Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
+        List<Path> all =
+                Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
         return new Restoration(kept, restored, released, unrestored, all, savings, hasImport);
     }
 
     /** The same for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */
     Restoration lacking(Set<Path> entries, TargetSnapshot configuration) {
-        List<Edit> deletes = entries.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
+        List<Edit> deletes =
+                entries.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
         var whole = new Route(
                 route.from().stream().map(one -> Nodes.edited(one, deletes)).toList(),
-                Nodes.edited(route.to(), deletes.stream().filter(entry -> Nodes.at(configuration, entry.path()).isEmpty()).toList()),
+                Nodes.edited(
+                        route.to(),
+                        deletes.stream()
+                                .filter(entry ->
+                                        Nodes.at(configuration, entry.path()).isEmpty())
+                                .toList()),
                 Stream.concat(entries.stream(), route.touched().stream()).toList(),
                 false);
-        List<Node> rest = restored.stream().filter(node -> node.kind() == Kind.ABSENT || !Nodes.at(whole.to(), node.path()).isEmpty()).toList();
+        List<Node> rest = restored.stream()
+                .filter(node -> node.kind() == Kind.ABSENT
+                        || !Nodes.at(whole.to(), node.path()).isEmpty())
+                .toList();
         List<Replay.Saving> named = new ArrayList<>(savings);
         if (!named.isEmpty()) {
             Replay.Saving last = named.removeLast();
-            named.add(new Replay.Saving(last.change(), last.nodes(), Stream.concat(last.named().stream(), entries.stream().map(entry -> new Node(entry, Kind.ABSENT))).toList(), last.isNew()));
+            named.add(new Replay.Saving(
+                    last.change(),
+                    last.nodes(),
+                    Stream.concat(last.named().stream(), entries.stream().map(entry -> new Node(entry, Kind.ABSENT)))
+                            .toList(),
+                    last.isNew()));
         }
         return new Restoration(whole, rest, released, unrestored, drifted, named, hasImport);
     }

@@ -35,8 +35,8 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
                     .toList();
             return new Route(List.of(applied), to, touched, false);
         }
-        boolean hasBase = applied != null
-                || (trustsConfirmed && state.sent().confirmed().isPresent());
+        boolean hasBase =
+                applied != null || (trustsConfirmed && state.sent().confirmed().isPresent());
         List<TargetSnapshot> from = distinct(
                 applied == null ? state.sent().snapshots() : List.of(applied),
                 state.sent().due());

@@ -25,8 +25,8 @@ import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.KeptNodes;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.records.PriorPositions;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import dev.trimtab.southbound.records.PriorPositions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -102,7 +102,9 @@ public final class SharedDeviceDiff {
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = prior.restored().stream()
-                .filter(saved -> writesOldValues && !basis.options().cannotReturn().test(saved.instance().path())).toList();
+                .filter(saved -> writesOldValues
+                        && !basis.options().cannotReturn().test(saved.instance().path()))
+                .toList();
         unwanted.addAll(basis.options().unwanted());
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
@@ -173,8 +175,6 @@ public final class SharedDeviceDiff {
                 ChangedPaths.places(intended.model(), changed, list -> placesEntries(converted, intended, list));
         return new SharedDeviceDiff(device, from, converted, intended, basis, ChangedPaths.outermost(places), true);
     }
-
-    
 
     /** The leaf-lists of people that it writes with their drift. */
     List<Node> keptDrift() {

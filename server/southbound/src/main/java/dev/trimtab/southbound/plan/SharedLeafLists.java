@@ -102,14 +102,17 @@ public final class SharedLeafLists {
                 Optional<NormalizedNode> theirs = present.flatMap(
                         tree -> tree.tree().readNode(list.instance().id()));
                 if (theirs.isPresent()) {
-                    edits.add(new Edit.Put(list.instance().path(), JsonWriter.text(list.instance().schema(), merged(list, theirs.get())), null));
+                    edits.add(new Edit.Put(
+                            list.instance().path(),
+                            JsonWriter.text(list.instance().schema(), merged(list, theirs.get())),
+                            null));
                 }
             }
         }
         if (keepsDrift) {
             for (Match list : changedByServices(intended).toList()) {
- withDrift(list, intended).ifPresent(edits::add);
-}
+                withDrift(list, intended).ifPresent(edits::add);
+            }
         }
         return Nodes.edited(intended, edits);
     }
@@ -131,14 +134,18 @@ public final class SharedLeafLists {
     /** Adds and removes just the services' values. Empty if the device does not tell, so that the list is sent as it is. */
     private Optional<Edit> withDrift(Match ours, TargetSnapshot intended) throws BackendRefusedException {
         Instance at = ours.instance();
-        PresentTree present = device.optional(() -> device.beforeWriting(List.of(at.path()), intended)).orElse(null);
+        PresentTree present = device.optional(() -> device.beforeWriting(List.of(at.path()), intended))
+                .orElse(null);
         if (present == null || present.isUnreadable(at.path()) || basis.memory().hasDoubtsAbout(at.path())) {
             return Optional.empty();
         }
-        NormalizedNode theirs = present.tree().readNode(at.id()).orElseGet(() -> LeafLists.node(at.schema(), List.of()));
+        NormalizedNode theirs =
+                present.tree().readNode(at.id()).orElseGet(() -> LeafLists.node(at.schema(), List.of()));
         Set<String> lost = new HashSet<>(sent(at, from.subList(0, 1)));
         texts(at.schema(), theirs).forEach(lost::remove);
-        List<?> wanted = LeafListValues.values(ours.node()).filter(value -> !lost.contains(text(at.schema(), value))).toList();
+        List<?> wanted = LeafListValues.values(ours.node())
+                .filter(value -> !lost.contains(text(at.schema(), value)))
+                .toList();
         NormalizedNode all = merged(new Match(at, LeafLists.node(at.schema(), wanted)), theirs);
         boolean isEmpty = LeafListValues.values(all).findAny().isEmpty();
         String json = JsonWriter.text(at.schema(), all);

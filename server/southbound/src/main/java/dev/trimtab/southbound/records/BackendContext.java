@@ -52,7 +52,14 @@ public record BackendContext(
     }
 
     public DeliveryState state(Instant now) {
-        return new DeliveryState(id, policy(), sent.with(lateSets, now), new StoredHistory(this), records, claims, path -> environment.test(id.target(), path));
+        return new DeliveryState(
+                id,
+                policy(),
+                sent.with(lateSets, now),
+                new StoredHistory(this),
+                records,
+                claims,
+                path -> environment.test(id.target(), path));
     }
 
     /** Whether a difference is at a leaf that may have any value at the backend. */
@@ -74,6 +81,9 @@ public record BackendContext(
 
     /** Whether a configuration's model comes with the server. */
     public boolean isIncluded(TargetSnapshot configuration) {
-        return Nodes.at(targets.require(TargetId.SYSTEM).snapshot(), ModelCatalog.entry(configuration.model().id())).isEmpty();
+        return Nodes.at(
+                        targets.require(TargetId.SYSTEM).snapshot(),
+                        ModelCatalog.entry(configuration.model().id()))
+                .isEmpty();
     }
 }

@@ -8,7 +8,8 @@ import dev.trimtab.model.TargetId;
 import java.util.List;
 
 /** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
-public record BackendRecords(DeviceMemory memory, PriorValues prior, Deletions deletions, ImportedPaths imports, Table<String> unsaved) {
+public record BackendRecords(
+        DeviceMemory memory, PriorValues prior, Deletions deletions, ImportedPaths imports, Table<String> unsaved) {
     public static final String HOLDS = "holds/";
     public static final String LOCATIONS = "locations/";
     public static final String SET_ASIDE = "services/set-aside/";
@@ -26,12 +27,14 @@ public record BackendRecords(DeviceMemory memory, PriorValues prior, Deletions d
         this(
                 new DeviceMemory(store, backend),
                 new PriorValues(store, backend),
-                new Deletions(store, backend), new ImportedPaths(store, backend),
+                new Deletions(store, backend),
+                new ImportedPaths(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
     }
 
     public static void remove(RecordStore store, TargetId target) {
-        for (String prefix : List.of(HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED)) {
+        for (String prefix :
+                List.of(HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()
                             || row.id().startsWith("#")

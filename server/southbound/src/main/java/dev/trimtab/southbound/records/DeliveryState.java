@@ -37,7 +37,10 @@ public record DeliveryState(
      * @param due those of them that are to be repaired now
      */
     public record Sent(
-            Optional<TargetSnapshot> confirmed, List<TargetSnapshot> snapshots, List<TargetSnapshot> late, List<TargetSnapshot> due) {
+            Optional<TargetSnapshot> confirmed,
+            List<TargetSnapshot> snapshots,
+            List<TargetSnapshot> late,
+            List<TargetSnapshot> due) {
         /** Whether the backend may have got a revision, alone or within a later one. */
         public boolean mayHave(Revision revision) {
             return !snapshots.isEmpty() && snapshots.getLast().revision().compareTo(revision) >= 0;
@@ -75,7 +78,10 @@ public record DeliveryState(
         return Nodes.written(
                 configuration,
                 history.after(configuration).stream()
-                        .filter(change -> counts.test(change) && change.change().model().equals(configuration.model().id()))
+                        .filter(change -> counts.test(change)
+                                && change.change()
+                                        .model()
+                                        .equals(configuration.model().id()))
                         .flatMap(change -> change.edits().stream())
                         .toList());
     }

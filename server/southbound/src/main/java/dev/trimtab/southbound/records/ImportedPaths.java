@@ -33,7 +33,10 @@ public final class ImportedPaths {
     }
 
     public List<Path> paths() {
-        return table.get(id).stream().flatMap(Stream::of).map(one -> Path.parse(one.path())).toList();
+        return table.get(id).stream()
+                .flatMap(Stream::of)
+                .map(one -> Path.parse(one.path()))
+                .toList();
     }
 
     /** A path that is noted already keeps its earlier revision. */
@@ -48,10 +51,15 @@ public final class ImportedPaths {
 
     /** Forgets the imports that some changes undo. */
     public void release(List<LoggedChange> changes) {
-        update(all -> all.filter(one -> changes.stream().noneMatch(change -> change.lineage().undone().value() == one.revision())));
+        update(all -> all.filter(one ->
+                changes.stream().noneMatch(change -> change.lineage().undone().value() == one.revision())));
     }
 
     private void update(UnaryOperator<Stream<Import>> change) {
-        table.update(id, stored -> Optional.of(change.apply(stored.stream().flatMap(Stream::of)).toArray(Import[]::new)).filter(all -> all.length > 0));
+        table.update(
+                id,
+                stored -> Optional.of(change.apply(stored.stream().flatMap(Stream::of))
+                                .toArray(Import[]::new))
+                        .filter(all -> all.length > 0));
     }
 }

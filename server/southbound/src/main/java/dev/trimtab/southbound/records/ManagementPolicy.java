@@ -4,7 +4,8 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 
 /** What the server may do at one backend. Delivery asks this, and not the settings that it comes from. */
-public record ManagementPolicy(ConnectionSettings.Drift drift, boolean isExclusive, ConnectionSettings.Messages messages) {
+public record ManagementPolicy(
+        ConnectionSettings.Drift drift, boolean isExclusive, ConnectionSettings.Messages messages) {
     public static ManagementPolicy of(ConnectionSettings settings) {
         return new ManagementPolicy(settings.drift(), settings.exclusive(), settings.messages());
     }
@@ -30,7 +31,9 @@ public record ManagementPolicy(ConnectionSettings.Drift drift, boolean isExclusi
 
     /** Whether a correction that nobody has requested may delete what others have added. */
     public boolean deletesAdditions() {
-        return isExclusive ? readsBack() : correctsDrift() && !drift.strictPaths().isEmpty();
+        return isExclusive
+                ? readsBack()
+                : correctsDrift() && !drift.strictPaths().isEmpty();
     }
 
     /** Whether a change is one Set, so that the device has all of it or nothing. */

@@ -70,9 +70,13 @@ public final class Overwritten {
     }
 
     private static Since since(ConfigStore store) {
-        var now = new Since(store.lastIndex(), !store.held().isEmpty() && store.records(BackendRecords.LOCATIONS).isEmpty());
+        var now = new Since(
+                store.lastIndex(),
+                !store.held().isEmpty()
+                        && store.records(BackendRecords.LOCATIONS).isEmpty());
         try {
-            return new Table<>(store, BackendRecords.FACTS + "#since", Codec.json(new ObjectMapper(), Since.class)).getOrCreate(Table.ONLY, () -> now);
+            return new Table<>(store, BackendRecords.FACTS + "#since", Codec.json(new ObjectMapper(), Since.class))
+                    .getOrCreate(Table.ONLY, () -> now);
         } catch (FailureException _) { // a full disk stops no delivery
             return now;
         }

@@ -18,30 +18,42 @@ record StoredHistory(BackendContext context) implements BackendHistory {
 
     @Override
     public List<LoggedChange> after(TargetSnapshot configuration) {
-        TargetSnapshot now = context.targets().find(configuration.target()).map(TargetView::snapshot).orElse(configuration);
+        TargetSnapshot now = context.targets()
+                .find(configuration.target())
+                .map(TargetView::snapshot)
+                .orElse(configuration);
         return context.log().between(Optional.of(configuration.revision()), now, Map.of());
     }
 
     @Override
     public Optional<List<Overwritten.Node>> overwritten(Revision revision) {
-        return context.overwritten().by(context.id(), revision)
-                .filter(nodes -> !(nodes.isEmpty() && context.overwritten().since().areUnsaved() && mayBeUnsaved(revision)));
+        return context.overwritten()
+                .by(context.id(), revision)
+                .filter(nodes ->
+                        !(nodes.isEmpty() && context.overwritten().since().areUnsaved() && mayBeUnsaved(revision)));
     }
 
     @Override
     public boolean mayBeUnsaved(Revision revision) {
-        return before(context.overwritten().since().last() + 1).limit(1).anyMatch(last -> last.revision().compareTo(revision) >= 0)
+        return before(context.overwritten().since().last() + 1)
+                        .limit(1)
+                        .anyMatch(last -> last.revision().compareTo(revision) >= 0)
                 && context.overwritten().by(context.id(), revision).equals(Optional.of(List.of()));
     }
 
     @Override
     public boolean wasApplied(long transaction) {
-        return context.results().noted(transaction, context.id()).filter(result -> result.status() == TargetResult.Status.APPLIED).isPresent();
+        return context.results()
+                .noted(transaction, context.id())
+                .filter(result -> result.status() == TargetResult.Status.APPLIED)
+                .isPresent();
     }
 
     @Override
     public boolean hasForgottenUndo(Revision from, List<LoggedChange> changes, TargetSnapshot to) {
-        Revision last = changes.isEmpty() ? to.revision() : context.log().previous(to.target(), changes.getFirst().revision());
+        Revision last = changes.isEmpty()
+                ? to.revision()
+                : context.log().previous(to.target(), changes.getFirst().revision());
         return context.marks().hasUndo(to.target(), from, last);
     }
 }

@@ -33,7 +33,8 @@ final class CheckDevice implements Backend {
         }
         for (BackendChange.Replacement one : change.replacements()) {
             String path = one.path().toString();
-            next = next.without(node -> !node.equals(path) && Values.isWithin(node, path)).merged(path, new String(one.json(), StandardCharsets.UTF_8));
+            next = next.without(node -> !node.equals(path) && Values.isWithin(node, path))
+                    .merged(path, new String(one.json(), StandardCharsets.UTF_8));
         }
         for (BackendChange.Update one : change.updates()) {
             next = next.merged(one.path().toString(), new String(one.json(), StandardCharsets.UTF_8));
@@ -59,7 +60,9 @@ final class CheckDevice implements Backend {
         }
         List<String> paths = places.stream().map(Path::toString).toList();
         Values shown = values.without(node -> paths.stream().noneMatch(path -> Values.isWithin(node, path)));
-        return shown.nodes().isEmpty() ? List.of() : List.of(new Reading(Path.ROOT, new Value.Json(shown.json().getBytes(StandardCharsets.UTF_8), true)));
+        return shown.nodes().isEmpty()
+                ? List.of()
+                : List.of(new Reading(Path.ROOT, new Value.Json(shown.json().getBytes(StandardCharsets.UTF_8), true)));
     }
 
     @Override

@@ -50,7 +50,8 @@ final class Configurations {
     static final ServedModel SERVED = load();
 
     private static final LoadedModel MODEL = SERVED.model();
-    private static final Claim.Claimant SERVICE = new Claim.Claimant(new RenderInput("service", TARGET, "one"), "rule", "", 0, false);
+    private static final Claim.Claimant SERVICE =
+            new Claim.Claimant(new RenderInput("service", TARGET, "one"), "rule", "", 0, false);
     private static final Map<Values, DataTreeSnapshot> TREES = new ConcurrentHashMap<>();
 
     private Configurations() {}
@@ -78,13 +79,21 @@ final class Configurations {
 
     static Version first() {
         var empty = new TargetSnapshot(TARGET, SERVED, Revision.NONE, 0, Instant.EPOCH, Nodes.emptyTree(MODEL));
-        return new Version(Values.NONE, Values.NONE, Set.of(), empty.with(LazyRenderState.NONE), new LoggedChange(0, new TargetChange(MODEL.id(), Revision.NONE, List.of())));
+        return new Version(
+                Values.NONE,
+                Values.NONE,
+                Set.of(),
+                empty.with(LazyRenderState.NONE),
+                new LoggedChange(0, new TargetChange(MODEL.id(), Revision.NONE, List.of())));
     }
 
     /** A person's change. It may not touch what the service wants, nor write into an entry of the service. */
     static Optional<Version> change(Version now, Values next, Lineage lineage) {
         boolean touchesService = now.values().differences(next).stream()
-                .anyMatch(node -> now.claimed().has(node) || Values.entryAround(node).filter(now.rendered()::contains).isPresent());
+                .anyMatch(node -> now.claimed().has(node)
+                        || Values.entryAround(node)
+                                .filter(now.rendered()::contains)
+                                .isPresent());
         return touchesService || !next.isValid() || next.equals(now.values())
                 ? Optional.empty()
                 : Optional.of(version(now, next, now.claimed(), now.rendered(), lineage, false));
@@ -92,7 +101,8 @@ final class Configurations {
 
     static Optional<Version> toggleService(Version now, String edits) {
         if (!now.claimed().nodes().isEmpty()) {
-            return Optional.of(version(now, now.values().without(now.rendered()::contains), Values.NONE, Set.of(), Lineage.NONE, true));
+            return Optional.of(version(
+                    now, now.values().without(now.rendered()::contains), Values.NONE, Set.of(), Lineage.NONE, true));
         }
         Values next = now.values().edited(edits);
         Set<String> added = now.values().differences(next);
@@ -103,7 +113,8 @@ final class Configurations {
 
     static Optional<Version> undo(Version now, Version undone) {
         TargetChange change = undone.change().change();
-        List<Edit> edits = change.edits().stream().flatMap(Configurations::parts).toList();
+        List<Edit> edits =
+                change.edits().stream().flatMap(Configurations::parts).toList();
         if (change.isOnlyRendered() || !edits.stream().allMatch(edit -> isAsLeft(edit, now.snapshot()))) {
             return Optional.empty();
         }
@@ -126,13 +137,19 @@ final class Configurations {
 
     private static boolean isAsLeft(Edit edit, TargetSnapshot now) {
         Instance at = PathResolver.resolve(MODEL, edit.path());
-        return UserOrder.isSame(edit instanceof Edit.Put put ? TreeEdits.decode(MODEL, at, put.json()) : null, now.read(at.id()).orElse(null));
+        return UserOrder.isSame(
+                edit instanceof Edit.Put put ? TreeEdits.decode(MODEL, at, put.json()) : null,
+                now.read(at.id()).orElse(null));
     }
 
     /** An import or an adoption. */
     static Optional<Version> takeOver(Version now, List<Operation> operations) {
-        List<Edit> edits = operations.stream().<Edit>map(one -> one instanceof Operation.Replace replace
-                        ? new Edit.Put(one.path(), new String(((Value.Json) replace.value()).text(), StandardCharsets.UTF_8), null)
+        List<Edit> edits = operations.stream()
+                .<Edit>map(one -> one instanceof Operation.Replace replace
+                        ? new Edit.Put(
+                                one.path(),
+                                new String(((Value.Json) replace.value()).text(), StandardCharsets.UTF_8),
+                                null)
                         : new Edit.Delete(one.path(), ""))
                 .toList();
         return change(now, values(Nodes.written(now.snapshot(), edits)), Lineage.importFrom(BackendId.DEFAULT));
@@ -142,20 +159,34 @@ final class Configurations {
         return Values.NONE.merged("/", JsonWriter.text(MODEL.root(), snapshot.root()));
     }
 
-    private static Version version(Version now, Values next, Values claimed, Set<String> rendered, Lineage lineage, boolean isRendered) {
+    private static Version version(
+            Version now, Values next, Values claimed, Set<String> rendered, Lineage lineage, boolean isRendered) {
         Revision revision = now.snapshot().revision().next();
-        DataTreeSnapshot tree = TREES.computeIfAbsent(next, _ -> Nodes.written(Nodes.empty(now.snapshot()), List.of(new Edit.Put(Path.ROOT, next.json(), null))).intended());
+        DataTreeSnapshot tree = TREES.computeIfAbsent(
+                next,
+                _ -> Nodes.written(Nodes.empty(now.snapshot()), List.of(new Edit.Put(Path.ROOT, next.json(), null)))
+                        .intended());
         Claims claims = Claims.NONE;
         for (String node : claimed.nodes()) {
             NodeKey key = NodeKey.of(Path.parse(node));
-            claims = claims.with(new Claim(key, requireNonNull(claimed.get(node)), SERVICE)).withUserOwned(key, !rendered.contains(node));
+            claims = claims.with(new Claim(key, requireNonNull(claimed.get(node)), SERVICE))
+                    .withUserOwned(key, !rendered.contains(node));
         }
-        TargetSnapshot snapshot = new TargetSnapshot(TARGET, SERVED, revision, revision.value(), Instant.EPOCH, tree).with(LazyRenderState.of(new ClaimState(claims, null)));
-        var change = new TargetChange(MODEL.id(), revision, TreeEdits.edits(MODEL, now.snapshot().root(), snapshot.root()), Optional.empty(), Optional.of(List.<Edit>of()).filter(_ -> isRendered));
+        TargetSnapshot snapshot = new TargetSnapshot(TARGET, SERVED, revision, revision.value(), Instant.EPOCH, tree)
+                .with(LazyRenderState.of(new ClaimState(claims, null)));
+        var change = new TargetChange(
+                MODEL.id(),
+                revision,
+                TreeEdits.edits(MODEL, now.snapshot().root(), snapshot.root()),
+                Optional.empty(),
+                Optional.of(List.<Edit>of()).filter(_ -> isRendered));
         return new Version(next, claimed, rendered, snapshot, new LoggedChange(revision.value(), change.with(lineage)));
     }
 
     static Claims claims(TargetSnapshot snapshot) {
-        return snapshot.renderState().ifKnown().map(state -> ClaimState.of(state).claims()).orElse(Claims.NONE);
+        return snapshot.renderState()
+                .ifKnown()
+                .map(state -> ClaimState.of(state).claims())
+                .orElse(Claims.NONE);
     }
 }

@@ -37,7 +37,8 @@ class DeliveryCheckTest {
             DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
-        assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps)).endsWith("\n");
+        assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
+                .endsWith("\n");
     }
 
     /** Returns the number of sequences. */
@@ -52,15 +53,17 @@ class DeliveryCheckTest {
                     var explorer = new Explorer(shape, setting);
                     explorer.explore(length);
                     explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
-                    
- sequences += explorer.sequences;
+
+                    sequences += explorer.sequences;
                     executed += explorer.executed;
                 }
             }
         }
         stories.forEach(System.err::println);
         System.err.printf("%d sequences of up to %d steps; %d steps were executed%n", sequences, length, executed);
-        assertThat(stories.stream().map(story -> story.lines().findFirst().orElseThrow())).as("the log has each step").isEmpty();
+        assertThat(stories.stream().map(story -> story.lines().findFirst().orElseThrow()))
+                .as("the log has each step")
+                .isEmpty();
         return sequences;
     }
 }

@@ -40,8 +40,16 @@ final class Explorer {
 
     World start() {
         var server = new SimulatedServer(shape.device(), setting);
-        var world = new World(server, new Judge(setting), scene(server, server.key()), "", List.of(), new Told("", false, "", "", ""));
-        return setting.isExclusive() ? next(world, new Step(Step.Kind.IMPORT, "")).orElseThrow() : world;
+        var world = new World(
+                server,
+                new Judge(setting),
+                scene(server, server.key()),
+                "",
+                List.of(),
+                new Told("", false, "", "", ""));
+        return setting.isExclusive()
+                ? next(world, new Step(Step.Kind.IMPORT, "")).orElseThrow()
+                : world;
     }
 
     void explore(int length) {
@@ -60,7 +68,9 @@ final class Explorer {
                     }
                     World next = tried(from.getValue(), step).orElse(null);
                     if (next != null) {
-                        String key = next.key() + next.server().historyKey() + next.judge().historyKey();
+                        String key = next.key()
+                                + next.server().historyKey()
+                                + next.judge().historyKey();
                         nextLevel.putIfAbsent(key, next);
                         nextCounts.add(key, count);
                         sequences += count;
@@ -75,7 +85,8 @@ final class Explorer {
     private boolean tryLast(World from, Step step) {
         return step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE
                 ? tried(from, step).isPresent()
-                : lastSteps.computeIfAbsent(from.key() + step, _ -> tried(from, step).isPresent());
+                : lastSteps.computeIfAbsent(
+                        from.key() + step, _ -> tried(from, step).isPresent());
     }
 
     private Optional<World> tried(World from, Step step) {
@@ -83,7 +94,11 @@ final class Explorer {
             return next(from, step);
         } catch (RuntimeException e) {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
-            findings.putIfAbsent(rule, Stream.concat(from.steps().stream(), Stream.of(step)).map(Step::toString).collect(Collectors.joining(", ")));
+            findings.putIfAbsent(
+                    rule,
+                    Stream.concat(from.steps().stream(), Stream.of(step))
+                            .map(Step::toString)
+                            .collect(Collectors.joining(", ")));
             return Optional.empty();
         }
     }
@@ -92,7 +107,13 @@ final class Explorer {
     Optional<World> next(World from, Step step) {
         return unjudged(from, step).map(next -> {
             next.judge().judge(step, from.scene(), next.told(), next.scene());
-            return new World(next.server(), next.judge(), next.scene(), next.key() + next.judge().key(), next.steps(), next.told());
+            return new World(
+                    next.server(),
+                    next.judge(),
+                    next.scene(),
+                    next.key() + next.judge().key(),
+                    next.steps(),
+                    next.told());
         });
     }
 
@@ -101,12 +122,22 @@ final class Explorer {
         return server.take(step).map(told -> {
             executed++;
             String key = server.key();
-            return new World(server, new Judge(from.judge()), scene(server, key), key, Stream.concat(from.steps().stream(), Stream.of(step)).toList(), told);
+            return new World(
+                    server,
+                    new Judge(from.judge()),
+                    scene(server, key),
+                    key,
+                    Stream.concat(from.steps().stream(), Stream.of(step)).toList(),
+                    told);
         });
     }
 
     private Judge.Scene scene(SimulatedServer server, String key) {
-        return new Judge.Scene(server.configuration(), server.device(), server.transactions(), states.computeIfAbsent(key, _ -> server.look()));
+        return new Judge.Scene(
+                server.configuration(),
+                server.device(),
+                server.transactions(),
+                states.computeIfAbsent(key, _ -> server.look()));
     }
 
     /** Tells a sequence step by step. A broken rule comes last, without a line break. */
@@ -114,13 +145,21 @@ final class Explorer {
         var story = new StringBuilder(shape + " (" + setting + "): " + steps + "\n");
         World world = start();
         try {
-            for (Step step : Lists.newArrayList(Iterables.skip(Step.parse(steps), world.steps().size()))) {
+            for (Step step : Lists.newArrayList(
+                    Iterables.skip(Step.parse(steps), world.steps().size()))) {
                 World shown = unjudged(world, step).orElseThrow();
-                story.append("  ").append(step).append(": ").append(shown.told()).append("\n    ").append(shown.scene()).append('\n');
+                story.append("  ")
+                        .append(step)
+                        .append(": ")
+                        .append(shown.told())
+                        .append("\n    ")
+                        .append(shown.scene())
+                        .append('\n');
                 world = next(world, step).orElseThrow();
             }
         } catch (RuntimeException e) {
-            story.append("  ").append(e instanceof Judge.Verdict ? e.getMessage() : Throwables.getStackTraceAsString(e));
+            story.append("  ")
+                    .append(e instanceof Judge.Verdict ? e.getMessage() : Throwables.getStackTraceAsString(e));
         }
         return story.toString();
     }

@@ -78,7 +78,7 @@ public final class Judge {
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
         this.fault = other.fault;
- this.isForced = other.isForced;
+        this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
     }
 
@@ -114,10 +114,18 @@ public final class Judge {
         if (after.transactions() > before.transactions()) {
             int number = after.transactions();
             // To delete a service's instance is to undo it.
-            if (step.kind() == Step.Kind.SERVICE && after.configuration().nodes().size() < before.configuration().nodes().size()) {
+            if (step.kind() == Step.Kind.SERVICE
+                    && after.configuration().nodes().size()
+                            < before.configuration().nodes().size()) {
                 undone = -1;
             }
-            waiting.add(new Waiting(step.kind() == Step.Kind.SERVICE ? -1 : number, undone, isImport, before.configuration().hashed(), after.configuration().hashed(), told.preview()));
+            waiting.add(new Waiting(
+                    step.kind() == Step.Kind.SERVICE ? -1 : number,
+                    undone,
+                    isImport,
+                    before.configuration().hashed(),
+                    after.configuration().hashed(),
+                    told.preview()));
             if (isImport) {
                 imports.add(number);
             }
@@ -134,14 +142,23 @@ public final class Judge {
         Values device = scene.device().effective();
         if (scene.state().sync().equals("in-sync")) {
             for (String node : configuration.differences(device)) {
-                boolean showsDefault = Values.DEFAULTS.containsKey(node.substring(node.lastIndexOf('/') + 1)) && Values.entryAround(node).map(configuration::has).orElse(true);
+                boolean showsDefault = Values.DEFAULTS.containsKey(node.substring(node.lastIndexOf('/') + 1))
+                        && Values.entryAround(node).map(configuration::has).orElse(true);
                 require(!scene.configuration().has(node), "5 in-sync, but the device differs", node);
-                require(!setting.isExclusive() && !(showsDefault && isAllImported), "5 in-sync, but the device has more", node);
+                require(
+                        !setting.isExclusive() && !(showsDefault && isAllImported),
+                        "5 in-sync, but the device has more",
+                        node);
             }
             require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", RULES);
         }
         String message = scene.state().message();
-        require(!scene.state().sync().equals("refused") || message.matches(RETRIED) || message.matches("(?s).*(ndo|--correct).*"), "6 a refusal without advice", message);
+        require(
+                !scene.state().sync().equals("refused")
+                        || message.matches(RETRIED)
+                        || message.matches("(?s).*(ndo|--correct).*"),
+                "6 a refusal without advice",
+                message);
     }
 
     private static void require(boolean holds, String rule, String detail) {
@@ -181,11 +198,15 @@ public final class Judge {
             this.had = before.device().effective();
             this.has = after.device().effective();
             this.wanted = after.configuration().effective();
-            this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview() + "\n" + told.message() + "\n" + told.audit();
-            this.corrects = step.kind() == Step.Kind.CORRECT || step.kind() == Step.Kind.FORCE || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
+            this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview()
+                    + "\n" + told.message() + "\n" + told.audit();
+            this.corrects = step.kind() == Step.Kind.CORRECT
+                    || step.kind() == Step.Kind.FORCE
+                    || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
             boolean adopts = setting.policy() == ConnectionSettings.Drift.Policy.ADOPT;
             waiting.forEach(one -> one.before().differences(one.after()).stream()
-                    .filter(node -> !one.isImport() || (adopts && one.undone() > 0 && one.after().has(node) && !had.equals(has)))
+                    .filter(node -> !one.isImport()
+                            || (adopts && one.undone() > 0 && one.after().has(node) && !had.equals(has)))
                     .forEach(changed::add));
         }
 
@@ -194,7 +215,10 @@ public final class Judge {
             judgeOrder();
             judgeAnswer();
             judgeAdvice();
-            if (waiting.size() == 1 && !waiting.getFirst().isImport() && !Set.of("", "refused").contains(told.status()) && !told.preview().equals("held")) {
+            if (waiting.size() == 1
+                    && !waiting.getFirst().isImport()
+                    && !Set.of("", "refused").contains(told.status())
+                    && !told.preview().equals("held")) {
                 Waiting only = waiting.getFirst();
                 boolean isFirstTry = after.transactions() > before.transactions();
                 Effect undone = effects.get(only.undone());
@@ -214,15 +238,28 @@ public final class Judge {
             boolean isAsWanted = Objects.equals(has.get(node), wanted.get(node));
             boolean isUnlogged = corrects && fault != null && isAsWanted;
             if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(isUnread && !corrects)) {
-                wanted.nodes().stream().filter(inner -> Values.isWithin(inner, node))
-                        .forEach(inner -> require(has.has(inner) || said.contains("- " + inner), "2 a part of an entry is created", inner));
+                wanted.nodes().stream()
+                        .filter(inner -> Values.isWithin(inner, node))
+                        .forEach(inner -> require(
+                                has.has(inner) || said.contains("- " + inner),
+                                "2 a part of an entry is created",
+                                inner));
             }
             if (names(said, node) || isUnlogged || isEmptied(node)) {
                 return;
             }
-            boolean isOurs = waiting.stream().anyMatch(one -> Objects.equals(had.get(node), one.before().get(node)) || (one.after().has(node) && Objects.equals(had.get(node), one.after().get(node))));
-            require(isOurs || isUnread || fault == Step.Kind.LOST_ANSWER && !isPreviewed() || !had.has(node), "4 a colleague's value goes unnamed", node);
-            require((isAsWanted && changed.contains(node)) || (isUnread && isBlind(node)), "1 a write that no preview showed", node);
+            boolean isOurs = waiting.stream()
+                    .anyMatch(one -> Objects.equals(had.get(node), one.before().get(node))
+                            || (one.after().has(node)
+                                    && Objects.equals(had.get(node), one.after().get(node))));
+            require(
+                    isOurs || isUnread || fault == Step.Kind.LOST_ANSWER && !isPreviewed() || !had.has(node),
+                    "4 a colleague's value goes unnamed",
+                    node);
+            require(
+                    (isAsWanted && changed.contains(node)) || (isUnread && isBlind(node)),
+                    "1 a write that no preview showed",
+                    node);
         }
 
         /** Whether a change that cannot read has to write this too: another case, a member of its leaf-list, or the entry around it. */
@@ -237,28 +274,70 @@ public final class Judge {
 
         /** Whether it is an entry that comes or goes with named nodes in it. */
         private boolean isEmptied(String node) {
-            return Values.isEntry(node) && had.differences(has).stream().anyMatch(inner -> Values.isWithin(inner, node) && names(said, inner));
+            return Values.isEntry(node)
+                    && had.differences(has).stream()
+                            .anyMatch(inner -> Values.isWithin(inner, node) && names(said, inner));
         }
 
         private void judgeOrder() {
-            boolean isReordered = waiting.stream().anyMatch(one -> !one.before().hasOrderOf(one.after()) || !one.after().rules().containsAll(one.before().rules()));
-            require(has.hasOrderOf(had) || (isReordered && has.hasOrderOf(wanted)) || names(said, RULES) || (corrects && fault != null), "1 a move that no preview showed", RULES);
+            boolean isReordered = waiting.stream()
+                    .anyMatch(one -> !one.before().hasOrderOf(one.after())
+                            || !one.after().rules().containsAll(one.before().rules()));
+            require(
+                    has.hasOrderOf(had)
+                            || (isReordered && has.hasOrderOf(wanted))
+                            || names(said, RULES)
+                            || (corrects && fault != null),
+                    "1 a move that no preview showed",
+                    RULES);
             boolean hasReturned = has.rules().stream().anyMatch(rule -> !had.has(rule) && wanted.has(rule));
-            require(!hasReturned || !had.hasOrderOf(wanted) || has.hasOrderOf(wanted) || isUnread || names(said, RULES), "2 an entry is not in its place", RULES);
+            require(
+                    !hasReturned || !had.hasOrderOf(wanted) || has.hasOrderOf(wanted) || isUnread || names(said, RULES),
+                    "2 an entry is not in its place",
+                    RULES);
         }
 
         private void judgeAnswer() {
             boolean isRefused = told.status().equals("refused");
-            require(!(isRefused || told.status().equals(Told.DENIED)) || has.equals(had), "1 a refused step has written", told.message());
-            if (step.kind().compareTo(Step.Kind.IMPORT) < 0 && fault != Step.Kind.REFUSAL && before.state().sync().matches("in-sync|drifted")) {
-                require(isRefused == told.foreseesRefusal() || (isUnread && told.preview().contains("cannot be read")), "1 the preview is wrong about a refusal", told.message());
+            require(
+                    !(isRefused || told.status().equals(Told.DENIED)) || has.equals(had),
+                    "1 a refused step has written",
+                    told.message());
+            if (step.kind().compareTo(Step.Kind.IMPORT) < 0
+                    && fault != Step.Kind.REFUSAL
+                    && before.state().sync().matches("in-sync|drifted")) {
+                require(
+                        isRefused == told.foreseesRefusal()
+                                || (isUnread && told.preview().contains("cannot be read")),
+                        "1 the preview is wrong about a refusal",
+                        told.message());
                 // An entry is moved by writing it again, and a service's values are sent together with those of others.
-                require(!isRefused || !isUnread || told.message().matches(".*((order|values) of .* cannot be changed|mandatory leaf).*"), "4 a failed read blocks a change", told.message());
+                require(
+                        !isRefused
+                                || !isUnread
+                                || told.message()
+                                        .matches(".*((order|values) of .* cannot be changed|mandatory leaf).*"),
+                        "4 a failed read blocks a change",
+                        told.message());
             }
-            require(isUnread || told.preview().lines().noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")), "4 a readable value is not saved", told.preview());
+            require(
+                    isUnread
+                            || told.preview()
+                                    .lines()
+                                    .noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")),
+                    "4 a readable value is not saved",
+                    told.preview());
             if (told.status().equals("applied")) {
-                changed.forEach(node -> require(Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node), "5 applied, but the device differs", node));
-                RETURNS.matcher(waiting.size() == 1 ? told.preview() : "").results().forEach(line -> require(line.group(2).equals(has.get(line.group(1))), "1 a value does not return", line.group()));
+                changed.forEach(node -> require(
+                        Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node),
+                        "5 applied, but the device differs",
+                        node));
+                RETURNS.matcher(waiting.size() == 1 ? told.preview() : "")
+                        .results()
+                        .forEach(line -> require(
+                                line.group(2).equals(has.get(line.group(1))),
+                                "1 a value does not return",
+                                line.group()));
             }
         }
 
@@ -266,55 +345,104 @@ public final class Judge {
         private boolean isKept(String node) {
             Effect undone = effects.get(waiting.getLast().undone());
             return Objects.equals(had.get(node), has.get(node))
-                    && (waiting.size() > 1 || (waiting.getLast().undone() < 0 && undone == null) || (undone != null && undone.before().has(node)) || (Values.isEntry(node) && has.nodes().stream().anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
+                    && (waiting.size() > 1
+                            || (waiting.getLast().undone() < 0 && undone == null)
+                            || (undone != null && undone.before().has(node))
+                            || (Values.isEntry(node)
+                                    && has.nodes().stream()
+                                            .anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
         }
 
         private void judgeUndo(Effect undone) {
-            String warnings = told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n" + told.audit();
+            String warnings =
+                    told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n"
+                            + told.audit();
             for (String node : undone.before().differences(undone.after())) {
-                boolean isUntouched = Objects.equals(had.get(node), undone.after().get(node));
-                if (!isUntouched || names(warnings, node) || isUnread || !isSurrounded(node, undone) || (step.kind() == Step.Kind.SERVICE && wanted.has(node))) {
+                boolean isUntouched =
+                        Objects.equals(had.get(node), undone.after().get(node));
+                if (!isUntouched
+                        || names(warnings, node)
+                        || isUnread
+                        || !isSurrounded(node, undone)
+                        || (step.kind() == Step.Kind.SERVICE && wanted.has(node))) {
                     continue;
                 }
                 if (undone.wasRead()) {
-                    require(Objects.equals(has.get(node), undone.before().get(node)), "3 an undo does not restore", node);
+                    require(
+                            Objects.equals(has.get(node), undone.before().get(node)),
+                            "3 an undo does not restore",
+                            node);
                 } else {
-                    require(step.kind() == Step.Kind.SERVICE || has.has(node) || !had.has(node) || !undone.before().has(node), "3 an undo deletes what was not read", node);
+                    require(
+                            step.kind() == Step.Kind.SERVICE
+                                    || has.has(node)
+                                    || !had.has(node)
+                                    || !undone.before().has(node),
+                            "3 an undo deletes what was not read",
+                            node);
                 }
             }
-            require(!undone.wasRead() || isUnread || !had.rules().equals(undone.after().rules()) || has.hasOrderOf(undone.before()) || names(warnings, RULES), "3 an undo does not restore the order", RULES);
+            require(
+                    !undone.wasRead()
+                            || isUnread
+                            || !had.rules().equals(undone.after().rules())
+                            || has.hasOrderOf(undone.before())
+                            || names(warnings, RULES),
+                    "3 an undo does not restore the order",
+                    RULES);
         }
 
         /** Whether the entry or the choice around a node is as the change left it. */
         private boolean isSurrounded(String node, Effect undone) {
             String around = Values.isEntry(node) ? node : node.substring(0, node.lastIndexOf('/'));
-            return around.equals("/box") || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
+            return around.equals("/box")
+                    || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
         }
 
         private void judgeAdvice() {
             long lost = had.nodes().stream().filter(node -> !has.has(node)).count();
-            isForced = step.kind() == Step.Kind.FORCE || (isForced && step.kind() != Step.Kind.CORRECT && before.state().sync().matches("refused|pending"));
-            require(isForced || !changed.isEmpty() || lost <= 3 || 2 * lost <= had.nodes().size(), "6 a correction deletes most of the device", has.toString());
+            isForced = step.kind() == Step.Kind.FORCE
+                    || (isForced
+                            && step.kind() != Step.Kind.CORRECT
+                            && before.state().sync().matches("refused|pending"));
+            require(
+                    isForced
+                            || !changed.isEmpty()
+                            || lost <= 3
+                            || 2 * lost <= had.nodes().size(),
+                    "6 a correction deletes most of the device",
+                    has.toString());
             String advice = before.state().message();
             boolean isAdvised = switch (step.kind()) {
                 case CORRECT, FORCE -> advice.contains("--correct");
-                case ADOPT -> advice.contains("--adopt") && told.preview().isEmpty() && !before.state().sync().equals("refused");
-                case UNDO -> advice.contains("ndo") && waiting.size() == 2 && waiting.getLast().undone() == waiting.getFirst().number();
+                case ADOPT ->
+                    advice.contains("--adopt")
+                            && told.preview().isEmpty()
+                            && !before.state().sync().equals("refused");
+                case UNDO ->
+                    advice.contains("ndo")
+                            && waiting.size() == 2
+                            && waiting.getLast().undone() == waiting.getFirst().number();
                 case IMPORT -> advice.contains("trimtab import");
- case TIMER -> advice.matches(RETRIED);
+                case TIMER -> advice.matches(RETRIED);
                 default -> false;
             };
             if (!isAdvised || fault != null) {
                 return;
             }
-            boolean hasMoreAdvice = told.status().equals(Told.DENIED) && told.message().contains("--");
+            boolean hasMoreAdvice =
+                    told.status().equals(Told.DENIED) && told.message().contains("--");
             String sync = after.state().sync();
             boolean isOver = step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER
                     ? !sync.equals("refused") || !after.state().message().equals(advice)
                     : sync.equals("in-sync") || sync.equals("pending");
             // No adoption takes a hash, and the next one says so.
-            boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT && wanted.differences(has).stream().allMatch(node -> node.endsWith("/password"));
-            require(isOver || hasMoreAdvice || lacksOnlyPasswords, "6 the advice does not help", advice + " -> " + after.state());
+            boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
+                    && wanted.differences(has).stream().allMatch(node -> node.endsWith("/password"));
+            require(
+                    isOver || hasMoreAdvice || lacksOnlyPasswords,
+                    "6 the advice does not help",
+                    advice + " -> " + after.state());
         }
     }
 }

@@ -28,12 +28,19 @@ record MapRecords(NavigableMap<String, StoredRecord> all) implements RecordStore
 
     @Override
     public boolean change(List<RecordChange> changes) {
-        changes.forEach(change -> all.compute(change.key(), (key, _) -> change.value().map(value -> new StoredRecord(key, 1, value)).orElse(null)));
+        changes.forEach(change -> all.compute(
+                change.key(),
+                (key, _) -> change.value()
+                        .map(value -> new StoredRecord(key, 1, value))
+                        .orElse(null)));
         return true;
     }
 
     /** Leaves out the revisions of imports, which belong to the history. */
     String key() {
-        return all.values().stream().filter(one -> !one.key().contains("#imported/")).map(one -> one.key() + new String(one.value(), StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
+        return all.values().stream()
+                .filter(one -> !one.key().contains("#imported/"))
+                .map(one -> one.key() + new String(one.value(), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
     }
 }

@@ -12,20 +12,33 @@ import java.util.stream.Collectors;
  * It has no services, timers and faults, and no passwords, which few real devices hash.
  */
 public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
-    private static final Set<Step.Kind> KINDS = Set.of(Step.Kind.CHANGE, Step.Kind.COLLEAGUE, Step.Kind.UNDO, Step.Kind.IMPORT, Step.Kind.ADOPT, Step.Kind.CORRECT);
+    private static final Set<Step.Kind> KINDS = Set.of(
+            Step.Kind.CHANGE,
+            Step.Kind.COLLEAGUE,
+            Step.Kind.UNDO,
+            Step.Kind.IMPORT,
+            Step.Kind.ADOPT,
+            Step.Kind.CORRECT);
 
     /** A step and its result. */
     public record Outcome(Step step, Told told, Judge.Scene scene) {}
 
-    public static Sample random(Shape shape, ConnectionSettings.Drift.Policy policy, int length, RandomGenerator random) {
+    public static Sample random(
+            Shape shape, ConnectionSettings.Drift.Policy policy, int length, RandomGenerator random) {
         var setting = new Setting(policy, false);
         var explorer = new Explorer(shape, setting);
-        List<Step> steps = shape.steps(length).stream().filter(step -> KINDS.contains(step.kind())).toList();
+        List<Step> steps = shape.steps(length).stream()
+                .filter(step -> KINDS.contains(step.kind()))
+                .toList();
         List<Outcome> outcomes = new ArrayList<>();
         Explorer.World world = explorer.start();
         while (outcomes.size() < length) {
-            Step step = outcomes.isEmpty() && random.nextBoolean() ? new Step(Step.Kind.IMPORT, "") : steps.get(random.nextInt(steps.size()));
-            Explorer.World next = explorer.next(world, step).filter(one -> !one.told().status().equals(Told.DENIED)).orElse(null);
+            Step step = outcomes.isEmpty() && random.nextBoolean()
+                    ? new Step(Step.Kind.IMPORT, "")
+                    : steps.get(random.nextInt(steps.size()));
+            Explorer.World next = explorer.next(world, step)
+                    .filter(one -> !one.told().status().equals(Told.DENIED))
+                    .orElse(null);
             if (next != null) {
                 outcomes.add(new Outcome(step, next.told(), next.scene()));
                 world = next;
@@ -36,6 +49,7 @@ public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
 
     @Override
     public String toString() {
-        return shape + " (" + setting + "): " + outcomes.stream().map(one -> one.step().toString()).collect(Collectors.joining(", "));
+        return shape + " (" + setting + "): "
+                + outcomes.stream().map(one -> one.step().toString()).collect(Collectors.joining(", "));
     }
 }

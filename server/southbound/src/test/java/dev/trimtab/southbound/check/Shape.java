@@ -12,19 +12,51 @@ import java.util.stream.Stream;
  */
 public enum Shape {
     LEAF("motd=a", "motd=b", List.of("motd=u", "-motd"), List.of("motd=c", "-motd")),
-    DEFAULT("port[a]/text=a", "ttl=9", List.of("port[a]/mtu=9000", "port[a]/mtu=1500", "-port[a]/mtu"), List.of("port[a]/mtu=1400", "ttl=32", "-port[a]/mtu", "-port[a]")),
-    MANDATORY("link[a]/kind=a link[a]/text=a", "link[a]/kind=a link[a]/text=s", List.of("link[a]/kind=u", "link[a]/text=u", "-link[a]"), List.of("link[a]/kind=c", "link[a]/text=c", "-link[a]/text", "-link[a]")),
-    CHOICE("clock/offset=a", "clock/city=s", List.of("clock/city=u", "clock/offset=u", "-clock"), List.of("clock/city=c", "clock/offset=c", "-clock")),
-    PRESENCE("ntp/server=a ntp/peer=a", "ntp/peer=s", List.of("ntp/server=u", "-ntp/peer", "-ntp"), List.of("ntp/server=c", "ntp/peer=c", "-ntp/peer", "-ntp")),
-    LEAF_LIST("search[.=a]", "search[.=s]", List.of("search[.=u]", "-search[.=a]", "-search"), List.of("search[.=c]", "search[.=s]", "-search[.=a]", "-search")),
-    LIST("port[a]/text=a port[a]/mtu=9000", "port[b]/text=s", List.of("port[a]/text=u", "port[b]/text=u", "-port[a]/text", "-port[a]"), List.of("port[a]/text=c", "port[b]/mtu=1400", "-port[a]/mtu", "-port[a]")),
+    DEFAULT(
+            "port[a]/text=a",
+            "ttl=9",
+            List.of("port[a]/mtu=9000", "port[a]/mtu=1500", "-port[a]/mtu"),
+            List.of("port[a]/mtu=1400", "ttl=32", "-port[a]/mtu", "-port[a]")),
+    MANDATORY(
+            "link[a]/kind=a link[a]/text=a",
+            "link[a]/kind=a link[a]/text=s",
+            List.of("link[a]/kind=u", "link[a]/text=u", "-link[a]"),
+            List.of("link[a]/kind=c", "link[a]/text=c", "-link[a]/text", "-link[a]")),
+    CHOICE(
+            "clock/offset=a",
+            "clock/city=s",
+            List.of("clock/city=u", "clock/offset=u", "-clock"),
+            List.of("clock/city=c", "clock/offset=c", "-clock")),
+    PRESENCE(
+            "ntp/server=a ntp/peer=a",
+            "ntp/peer=s",
+            List.of("ntp/server=u", "-ntp/peer", "-ntp"),
+            List.of("ntp/server=c", "ntp/peer=c", "-ntp/peer", "-ntp")),
+    LEAF_LIST(
+            "search[.=a]",
+            "search[.=s]",
+            List.of("search[.=u]", "-search[.=a]", "-search"),
+            List.of("search[.=c]", "search[.=s]", "-search[.=a]", "-search")),
+    LIST(
+            "port[a]/text=a port[a]/mtu=9000",
+            "port[b]/text=s",
+            List.of("port[a]/text=u", "port[b]/text=u", "-port[a]/text", "-port[a]"),
+            List.of("port[a]/text=c", "port[b]/mtu=1400", "-port[a]/mtu", "-port[a]")),
     ORDERED_LIST(
             "rule[a]/source=a rule[a]/action=pass rule[b]/source=b rule[b]/action=pass",
             "rule[s]/action=log",
             List.of("rule[a]/action=drop", "rule[u]/action=drop ^rule[u]", "^rule[b]", "-rule[a]"),
             List.of("rule[a]/source=c", "rule[c]/action=log ^rule[c]", "^rule[b]", "-rule[b]/source", "-rule[a]")),
-    READABLE_SECRET("access/token=a access/admin[.=a]", "access/admin[.=s]", List.of("access/token=u", "access/admin[.=u]", "-access/token"), List.of("access/token=c", "access/admin[.=c]", "-access/token")),
-    UNREADABLE_SECRET("user[a]/role=a user[a]/password=a", "user[a]/role=s", List.of("user[a]/password=u", "user[a]/role=u", "-user[a]/password", "-user[a]"), List.of("user[a]/password=c", "-user[a]/password", "-user[a]"));
+    READABLE_SECRET(
+            "access/token=a access/admin[.=a]",
+            "access/admin[.=s]",
+            List.of("access/token=u", "access/admin[.=u]", "-access/token"),
+            List.of("access/token=c", "access/admin[.=c]", "-access/token")),
+    UNREADABLE_SECRET(
+            "user[a]/role=a user[a]/password=a",
+            "user[a]/role=s",
+            List.of("user[a]/password=u", "user[a]/role=u", "-user[a]/password", "-user[a]"),
+            List.of("user[a]/password=c", "-user[a]/password", "-user[a]"));
 
     /** Values that no step touches. Without them, each small loss would be most of the device. */
     private static final String BALLAST = "host=h owner=o place=p ";
@@ -51,8 +83,11 @@ public enum Shape {
         edits.forEach(edit -> steps.add(new Step(Step.Kind.CHANGE, edit)));
         ofColleague.forEach(edit -> steps.add(new Step(Step.Kind.COLLEAGUE, edit)));
         steps.add(new Step(Step.Kind.SERVICE, service));
-        IntStream.rangeClosed(1, transactions).forEach(number -> steps.add(new Step(Step.Kind.UNDO, Integer.toString(number))));
-        Stream.of(Step.Kind.values()).filter(kind -> kind.compareTo(Step.Kind.IMPORT) >= 0).forEach(kind -> steps.add(new Step(kind, "")));
+        IntStream.rangeClosed(1, transactions)
+                .forEach(number -> steps.add(new Step(Step.Kind.UNDO, Integer.toString(number))));
+        Stream.of(Step.Kind.values())
+                .filter(kind -> kind.compareTo(Step.Kind.IMPORT) >= 0)
+                .forEach(kind -> steps.add(new Step(kind, "")));
         return steps;
     }
 }

@@ -88,7 +88,10 @@ final class SimulatedServer implements BackendHistory {
     private String audit = "";
 
     SimulatedServer(Values values, Setting setting) {
-        this.policy = new ManagementPolicy(new ConnectionSettings.Drift(setting.policy(), Duration.ofMinutes(5)), setting.isExclusive(), ConnectionSettings.Messages.UNBOUNDED);
+        this.policy = new ManagementPolicy(
+                new ConnectionSettings.Drift(setting.policy(), Duration.ofMinutes(5)),
+                setting.isExclusive(),
+                ConnectionSettings.Messages.UNBOUNDED);
         this.store = new MapRecords(new TreeMap<>());
         this.log = new ArrayList<>(List.of(Configurations.first()));
         this.saved = new HashMap<>();
@@ -133,12 +136,18 @@ final class SimulatedServer implements BackendHistory {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null) + known.isBehindBacklog() + store.key() + records.imports().paths() + late.values().stream().map(Configurations::values).toList() + log.get(confirmed).key()
-                + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
+        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null)
+                + known.isBehindBacklog() + store.key() + records.imports().paths()
+                + late.values().stream().map(Configurations::values).toList()
+                + log.get(confirmed).key() + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
     }
 
     String historyKey() {
-        return log.stream().map(one -> one.key() + one.change().lineage().text() + saved.get(one.snapshot().revision())).collect(Collectors.joining());
+        return log.stream()
+                .map(one -> one.key()
+                        + one.change().lineage().text()
+                        + saved.get(one.snapshot().revision()))
+                .collect(Collectors.joining());
     }
 
     /** Empty if the step is not possible, or the kernel refuses it. */
@@ -169,10 +178,15 @@ final class SimulatedServer implements BackendHistory {
     private Optional<Told> carryOut(Step step) {
         Version now = log.getLast();
         return switch (step.kind()) {
-            case CHANGE -> Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE).map(this::commit);
+            case CHANGE ->
+                Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE)
+                        .map(this::commit);
             case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
-            case UNDO -> Optional.of(Integer.parseInt(step.argument())).filter(number -> number < log.size())
-                    .flatMap(number -> Configurations.undo(now, log.get(number))).map(this::commit);
+            case UNDO ->
+                Optional.of(Integer.parseInt(step.argument()))
+                        .filter(number -> number < log.size())
+                        .flatMap(number -> Configurations.undo(now, log.get(number)))
+                        .map(this::commit);
             case IMPORT -> importAll();
             case ADOPT -> adopt();
             case CORRECT, FORCE -> correct(step.kind());
@@ -190,12 +204,16 @@ final class SimulatedServer implements BackendHistory {
         List<BackendPreview> previews = preview(next.change().change());
         log.add(next);
         deliver();
-        return told(previews.stream().map(BackendPreview::text).collect(Collectors.joining("\n")), previews.stream().anyMatch(one -> one.outcome() == BackendPreview.Outcome.REFUSED));
+        return told(
+                previews.stream().map(BackendPreview::text).collect(Collectors.joining("\n")),
+                previews.stream().anyMatch(one -> one.outcome() == BackendPreview.Outcome.REFUSED));
     }
 
     private List<BackendPreview> preview(TargetChange change) {
         try {
-            return isHeld ? List.of(BackendPreview.unknown(ID, "held")) : new DevicePreview(planner(), change, now()).all(_ -> List.of());
+            return isHeld
+                    ? List.of(BackendPreview.unknown(ID, "held"))
+                    : new DevicePreview(planner(), change, now()).all(_ -> List.of());
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return List.of(BackendPreview.unknown(ID, String.valueOf(e.getMessage())));
         }
@@ -203,8 +221,10 @@ final class SimulatedServer implements BackendHistory {
 
     private Optional<Told> importAll() {
         try {
-            DeviceConfiguration found = DeviceConfiguration.of(now(), planner().reads(), state(), false).beside(Configurations.claims(now()), now());
-            Optional<Told> told = takeOver(ImportPlan.of(found, now(), List.of()).operations(), "");
+            DeviceConfiguration found = DeviceConfiguration.of(now(), planner().reads(), state(), false)
+                    .beside(Configurations.claims(now()), now());
+            Optional<Told> told =
+                    takeOver(ImportPlan.of(found, now(), List.of()).operations(), "");
             records.imports().add(now().revision(), List.of(Path.ROOT));
             return told;
         } catch (BackendRefusedException | BackendUnavailableException | FailureException e) {
@@ -213,8 +233,11 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private Optional<Told> adopt() {
-        return compare().map(SimulatedServer::drift).filter(drift -> drift.count() > 0)
-                .flatMap(drift -> takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(now(), drift.edits())));
+        return compare()
+                .map(SimulatedServer::drift)
+                .filter(drift -> drift.count() > 0)
+                .flatMap(drift ->
+                        takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(now(), drift.edits())));
     }
 
     private Optional<Told> takeOver(List<Operation> operations, String remark) {
@@ -235,9 +258,13 @@ final class SimulatedServer implements BackendHistory {
         }
         CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld, null), Instant.EPOCH, null);
         if (plan.deletesMost() != (kind == Step.Kind.FORCE)) {
-            return Optional.of(new Told("", false, Told.DENIED, plan.checked().reason(), "")).filter(_ -> plan.deletesMost());
+            return Optional.of(new Told("", false, Told.DENIED, plan.checked().reason(), ""))
+                    .filter(_ -> plan.deletesMost());
         }
-        String preview = plan.checked().drift().stream().flatMap(found -> found.edits().stream()).map(edit -> "! " + edit.path()).collect(Collectors.joining("\n"));
+        String preview = plan.checked().drift().stream()
+                .flatMap(found -> found.edits().stream())
+                .map(edit -> "! " + edit.path())
+                .collect(Collectors.joining("\n"));
         isHeld = false;
         correction = kind;
         deliver();
@@ -258,7 +285,10 @@ final class SimulatedServer implements BackendHistory {
         isLateSetDue = false;
         correction = null;
         TargetSnapshot given = log.get(confirmed).snapshot();
-        boolean isSame = sent.size() == 1 && planner().observe(given, false, null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(Correction.AUTOMATIC).isEmpty();
+        boolean isSame = sent.size() == 1
+                && planner().observe(given, false, null) instanceof Observed.Compared found
+                && found.isConclusive()
+                && found.correctable(Correction.AUTOMATIC).isEmpty();
         known = Known.NOTHING.found(isSame ? given : null);
         deliver();
         return told("", false);
@@ -275,13 +305,22 @@ final class SimulatedServer implements BackendHistory {
             deliver();
         } else if (policy.adoptsDrift() && !found.hasLostMost()) {
             Drift drift = drift(found);
-            var _ = takeOver(drift.adoption(now(), drift.edits().stream().filter(edit -> !found.returned().contains(edit.path())).toList()), "");
+            var _ = takeOver(
+                    drift.adoption(
+                            now(),
+                            drift.edits().stream()
+                                    .filter(edit -> !found.returned().contains(edit.path()))
+                                    .toList()),
+                    "");
         }
     }
 
     private Optional<Observed.Compared> compare() {
-        return (isHeld || sent.size() == 1) && planner().observe(log.get(confirmed).snapshot(), isHeld, null) instanceof Observed.Compared found
-                ? Optional.of(found) : Optional.empty();
+        return (isHeld || sent.size() == 1)
+                        && planner().observe(log.get(confirmed).snapshot(), isHeld, null)
+                                instanceof Observed.Compared found
+                ? Optional.of(found)
+                : Optional.empty();
     }
 
     /** The state after {@code trimtab drift}, when the device has no fault. */
@@ -299,7 +338,9 @@ final class SimulatedServer implements BackendHistory {
         if (found == null || confirmed < transactions() || !late.isEmpty()) {
             return new Told.State("pending", "");
         }
-        return differs ? new Told.State("drifted", "--adopt or --correct") : new Told.State(found.unknown().isEmpty() ? "in-sync" : "not-verified", "");
+        return differs
+                ? new Told.State("drifted", "--adopt or --correct")
+                : new Told.State(found.unknown().isEmpty() ? "in-sync" : "not-verified", "");
     }
 
     /** One round of the reconciler. */
@@ -311,13 +352,31 @@ final class SimulatedServer implements BackendHistory {
         known = isHeld ? known.found(null) : known;
         isHeld = false;
         List<LoggedChange> changes = after(log.get(confirmed).snapshot());
-        List<Backlog.Step> steps = changes.stream().map(one -> new Backlog.Step(one.revision(), one.transaction(), one.edits().stream().map(Edit::path).toList())).toList();
-        var waiting = new Backlog.Waiting(steps, now(), false, correction != null, correction == null || correction == Step.Kind.TIMER ? null : USER, correction == Step.Kind.FORCE);
-        var goal = new Goal(now(), waiting, known.applied() != null && !known.isBehindBacklog() && correction == null && !isLateSetDue, known, Instant.EPOCH);
+        List<Backlog.Step> steps = changes.stream()
+                .map(one -> new Backlog.Step(
+                        one.revision(),
+                        one.transaction(),
+                        one.edits().stream().map(Edit::path).toList()))
+                .toList();
+        var waiting = new Backlog.Waiting(
+                steps,
+                now(),
+                false,
+                correction != null,
+                correction == null || correction == Step.Kind.TIMER ? null : USER,
+                correction == Step.Kind.FORCE);
+        var goal = new Goal(
+                now(),
+                waiting,
+                known.applied() != null && !known.isBehindBacklog() && correction == null && !isLateSetDue,
+                known,
+                Instant.EPOCH);
         boolean isNew = !sent.contains(transactions());
         try {
             Plan plan = planner().plan(goal, changes, Configurations.claims(now()), true);
-            plan.restoration().savings().forEach(saving -> saved.put(saving.change().revision(), saving.nodes()));
+            plan.restoration()
+                    .savings()
+                    .forEach(saving -> saved.put(saving.change().revision(), saving.nodes()));
             if (plan.services() != null) {
                 plan.services().store(records.prior());
             }
@@ -378,18 +437,27 @@ final class SimulatedServer implements BackendHistory {
 
     private DeliveryState state() {
         List<TargetSnapshot> unanswered = List.copyOf(late.values());
-        var held = new DeliveryState.Sent(Optional.of(log.get(confirmed).snapshot()), sent.stream().map(revision -> log.get(revision).snapshot()).toList(), unanswered, isLateSetDue ? unanswered : List.of());
+        var held = new DeliveryState.Sent(
+                Optional.of(log.get(confirmed).snapshot()),
+                sent.stream().map(revision -> log.get(revision).snapshot()).toList(),
+                unanswered,
+                isLateSetDue ? unanswered : List.of());
         return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
     }
 
     @Override
     public Stream<LoggedChange> before(long transaction) {
-        return log.subList(1, log.size()).reversed().stream().map(Version::change).filter(one -> one.transaction() < transaction);
+        return log.subList(1, log.size()).reversed().stream()
+                .map(Version::change)
+                .filter(one -> one.transaction() < transaction);
     }
 
     @Override
     public List<LoggedChange> after(TargetSnapshot configuration) {
-        return log.stream().skip(configuration.revision().value() + 1).map(Version::change).toList();
+        return log.stream()
+                .skip(configuration.revision().value() + 1)
+                .map(Version::change)
+                .toList();
     }
 
     @Override

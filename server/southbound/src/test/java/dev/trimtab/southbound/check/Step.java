@@ -36,8 +36,11 @@ public record Step(Kind kind, String argument) {
 
     /** Parses steps as {@link #toString} writes them, with commas between them. */
     public static List<Step> parse(String steps) {
-        return Splitter.on(", ").splitToStream(steps).map(step -> (step + " ").split(" ", 2))
-                .map(words -> new Step(Kind.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1].strip())).toList();
+        return Splitter.on(", ")
+                .splitToStream(steps)
+                .map(step -> (step + " ").split(" ", 2))
+                .map(words -> new Step(Kind.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1].strip()))
+                .toList();
     }
 
     @Override

@@ -34,7 +34,8 @@ public final class Values {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RULES = "/box/rule";
     private static final Map<String, String> MANDATORY = Map.of("/box/rule[", "/action", "/box/link[", "/kind");
-    private static final Map<String, String> OTHER_CASE = Map.of("/box/clock/city", "/box/clock/offset", "/box/clock/offset", "/box/clock/city");
+    private static final Map<String, String> OTHER_CASE =
+            Map.of("/box/clock/city", "/box/clock/offset", "/box/clock/offset", "/box/clock/city");
 
     private final SequencedMap<String, String> nodes;
     private final String text;
@@ -92,12 +93,17 @@ public final class Values {
     private static void merge(SequencedMap<String, String> nodes, String path, JsonNode json) {
         if (json.isArray()) {
             nodes.keySet().removeIf(node -> node.startsWith(path + "[.="));
-            json.forEach(item -> merge(nodes, path + (item.isObject() ? "[name=" + item.path("name").asText() : "[.=" + item.asText()) + "]", item));
+            json.forEach(item -> merge(
+                    nodes,
+                    path + (item.isObject() ? "[name=" + item.path("name").asText() : "[.=" + item.asText()) + "]",
+                    item));
         } else if (json.isObject()) {
             if (isEntry(path)) {
                 nodes.putIfAbsent(path, "");
             }
-            json.properties().forEach(child -> merge(nodes, path + "/" + child.getKey().replace("shapes:", ""), child.getValue()));
+            json.properties()
+                    .forEach(child ->
+                            merge(nodes, path + "/" + child.getKey().replace("shapes:", ""), child.getValue()));
         } else if (!path.endsWith("/name")) {
             put(nodes, path, path.endsWith("]") ? "" : json.asText());
         }
@@ -106,13 +112,15 @@ public final class Values {
     /** As a device keeps them: a password becomes its hash, and a hash stays. */
     Values hashed() {
         var next = new LinkedHashMap<>(nodes);
-        next.replaceAll((node, value) -> node.endsWith("/password") && !value.startsWith("$6$") ? "$6$" + value : value);
+        next.replaceAll(
+                (node, value) -> node.endsWith("/password") && !value.startsWith("$6$") ? "$6$" + value : value);
         return new Values(next);
     }
 
     /** The same, where a default is as good as no value. */
     public Values effective() {
-        return hashed().without(node -> Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1))));
+        return hashed().without(
+                        node -> Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1))));
     }
 
     /** As RFC 7951 JSON. */
@@ -127,7 +135,8 @@ public final class Values {
             int slash = node.lastIndexOf('/');
             ObjectNode parent = object(objects, node.substring(0, slash));
             if (node.endsWith("]")) {
-                parent.withArrayProperty(node.substring(slash + 1, node.lastIndexOf('['))).add(key(node));
+                parent.withArrayProperty(node.substring(slash + 1, node.lastIndexOf('[')))
+                        .add(key(node));
             } else {
                 parent.put(node.substring(slash + 1), value);
             }
@@ -141,7 +150,9 @@ public final class Values {
             int slash = path.lastIndexOf('/');
             ObjectNode parent = object(objects, path.substring(0, slash));
             found = path.endsWith("]")
-                    ? parent.withArrayProperty(path.substring(slash + 1, path.lastIndexOf('['))).addObject().put("name", key(path))
+                    ? parent.withArrayProperty(path.substring(slash + 1, path.lastIndexOf('[')))
+                            .addObject()
+                            .put("name", key(path))
                     : parent.putObject((slash == 0 ? "shapes:" : "") + path.substring(slash + 1));
             objects.put(path, found);
         }
@@ -162,12 +173,17 @@ public final class Values {
     }
 
     static boolean isWithin(String node, String top) {
-        return top.equals("/") || (node.startsWith(top) && (node.length() == top.length() || "/[".indexOf(node.charAt(top.length())) >= 0));
+        return top.equals("/")
+                || (node.startsWith(top)
+                        && (node.length() == top.length() || "/[".indexOf(node.charAt(top.length())) >= 0));
     }
 
     boolean isValid() {
-        return nodes.keySet().stream().filter(Values::isEntry).allMatch(entry -> MANDATORY.entrySet().stream()
-                .allMatch(list -> !entry.startsWith(list.getKey()) || nodes.containsKey(entry + list.getValue())));
+        return nodes.keySet().stream()
+                .filter(Values::isEntry)
+                .allMatch(entry -> MANDATORY.entrySet().stream()
+                        .allMatch(list ->
+                                !entry.startsWith(list.getKey()) || nodes.containsKey(entry + list.getValue())));
     }
 
     @Nullable String get(String node) {
@@ -184,7 +200,9 @@ public final class Values {
 
     /** The entries of the ordered list, in their order. */
     List<String> rules() {
-        return nodes.keySet().stream().filter(node -> node.startsWith(RULES) && node.endsWith("]")).toList();
+        return nodes.keySet().stream()
+                .filter(node -> node.startsWith(RULES) && node.endsWith("]"))
+                .toList();
     }
 
     /** The nodes that only one has, or whose texts differ. */
@@ -196,7 +214,10 @@ public final class Values {
 
     /** Whether the rules that both have are in the same order. */
     boolean hasOrderOf(Values other) {
-        return rules().stream().filter(other::has).toList().equals(other.rules().stream().filter(this::has).toList());
+        return rules().stream()
+                .filter(other::has)
+                .toList()
+                .equals(other.rules().stream().filter(this::has).toList());
     }
 
     @Override

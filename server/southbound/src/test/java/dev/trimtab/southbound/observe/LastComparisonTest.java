@@ -37,7 +37,9 @@ class LastComparisonTest {
             Map.of(),
             false,
             List.of(new Edit.Delete(NODE, "{}")),
-            true, false, "");
+            true,
+            false,
+            "");
 
     private static LastComparison after(TargetSnapshot given) {
         var last = new LastComparison();

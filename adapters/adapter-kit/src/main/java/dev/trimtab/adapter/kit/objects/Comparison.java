@@ -46,7 +46,9 @@ record Comparison(SystemClient client) {
     }
 
     boolean isBulk(ObjectKey key) {
-        return client.bulkWriter().filter(bulk -> bulk.kind().equals(key.kind())).isPresent();
+        return client.bulkWriter()
+                .filter(bulk -> bulk.kind().equals(key.kind()))
+                .isPresent();
     }
 
     /** Whether an update of an object is not sent if its system lacks it, under a policy that corrects no drift. */

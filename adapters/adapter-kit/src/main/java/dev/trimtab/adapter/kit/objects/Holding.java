@@ -31,8 +31,7 @@ final class Holding {
         if (part.isArray()) {
             Set<JsonNode> same = whole.valueStream().collect(Collectors.toSet());
             return part.valueStream()
-                    .allMatch(one ->
-                            same.contains(one) || whole.valueStream().anyMatch(other -> isPartOf(one, other)));
+                    .allMatch(one -> same.contains(one) || whole.valueStream().anyMatch(other -> isPartOf(one, other)));
         }
         return part.isObject()
                 ? part.propertyStream().allMatch(one -> isPartOf(one.getValue(), whole.path(one.getKey())))

@@ -244,9 +244,10 @@ sealed class LedgerView permits Ledger {
 
     /** As {@link #acceptedObject}, or as it is settled while that is in doubt. */
     synchronized Optional<WantedObject> lastSent(ObjectKey key) {
-        return acceptedObject(key).or(() -> Optional.ofNullable(entries.get(key))
-                .flatMap(entry -> Optional.ofNullable(entry.settled())
-                        .map(body -> new WantedObject(key, entry.system(), entry.origin(), body))));
+        return acceptedObject(key)
+                .or(() -> Optional.ofNullable(entries.get(key))
+                        .flatMap(entry -> Optional.ofNullable(entry.settled())
+                                .map(body -> new WantedObject(key, entry.system(), entry.origin(), body))));
     }
 
     synchronized Optional<Path> origin(ObjectKey key) {

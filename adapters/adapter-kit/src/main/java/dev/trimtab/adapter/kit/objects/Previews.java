@@ -197,7 +197,9 @@ final class Previews {
                             .map(one ->
                                     prefix + Objects.requireNonNull(one.found()).asText() + "\n")
                             .collect(Collectors.joining())
-                    + (some.size() < all.size() ? "not compared: " + (all.size() - some.size()) + " more objects\n" : "");
+                    + (some.size() < all.size()
+                            ? "not compared: " + (all.size() - some.size()) + " more objects\n"
+                            : "");
         } catch (BackendException e) {
             return "not compared: " + e.reason() + "\n";
         }

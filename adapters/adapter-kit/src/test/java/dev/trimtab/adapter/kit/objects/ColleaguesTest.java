@@ -91,7 +91,8 @@ class ColleaguesTest {
     void updateThatOnlyRemovesNeverWaits(String wanted, boolean onlyRemoves) throws IOException {
         var json = new ObjectMapper();
 
-        assertThat(registry.onlyRemoves(json.readTree("{\"imsis\": [\"1\", \"2\"], \"rate\": 5}"), json.readTree(wanted)))
+        assertThat(registry.onlyRemoves(
+                        json.readTree("{\"imsis\": [\"1\", \"2\"], \"rate\": 5}"), json.readTree(wanted)))
                 .isEqualTo(onlyRemoves);
     }
 

@@ -135,7 +135,8 @@ class EverySequenceTest {
         }
         System.out.printf("%s: %,d sequences of up to %d steps from %,d states%n", policy, runs, length, known.size());
         var text = new StringBuilder();
-        breaches.forEach((breach, sequence) -> text.append('\n').append(breach).append(": ").append(sequence));
+        breaches.forEach((breach, sequence) ->
+                text.append('\n').append(breach).append(": ").append(sequence));
         return text.toString();
     }
 

@@ -104,7 +104,9 @@ final class Judge {
                 written.forEach(name -> checkWrite(name, now.get(name), corrects, audit));
                 undoable = written.isEmpty() ? undoable : null;
                 if (corrects) {
-                    different(applied, now).stream().filter(applied::containsKey).forEach(unsettled::add);
+                    different(applied, now).stream()
+                            .filter(applied::containsKey)
+                            .forEach(unsettled::add);
                 }
             }
             case Told.Answered answer -> {
@@ -190,9 +192,8 @@ final class Judge {
         if (preview.contains("not compared") || preview.contains("no preview")) {
             return;
         }
-        List<String> verbs = value == null
-                ? List.of("delete")
-                : old == null ? List.of("create") : List.of("update", "release");
+        List<String> verbs =
+                value == null ? List.of("delete") : old == null ? List.of("create") : List.of("update", "release");
         require(
                 verbs.stream().anyMatch(verb -> preview.contains(verb + " record '" + name + "'")),
                 1,
@@ -213,7 +214,8 @@ final class Judge {
                 .toList();
         Map<String, Waiting> last = new HashMap<>();
         sent.forEach(one -> one.edited().forEach(name -> last.put(name, one)));
-        Map<String, Integer> goal = sent.isEmpty() ? configuration : sent.getLast().told().configuration();
+        Map<String, Integer> goal =
+                sent.isEmpty() ? configuration : sent.getLast().told().configuration();
         if (answer.result() == Told.Result.APPLIED) {
             last.forEach((name, one) -> checkApplied(name, one, goal.get(name), now.get(name)));
             if (!answer.message().contains("refuses the values that the object had before")) {
@@ -239,7 +241,8 @@ final class Judge {
         boolean isDrift = (kind == Told.Kind.UNDO_OF_IMPORT && !adopts)
                 || (theirs.contains(name) && Objects.equals(wanted, applied.get(name)))
                 || (theirs.contains(name) && unsettled.contains(name));
-        boolean isUndoneToo = wanted == null && waiting.stream().anyMatch(one -> one.told().undone() >= 0);
+        boolean isUndoneToo =
+                wanted == null && waiting.stream().anyMatch(one -> one.told().undone() >= 0);
         require(
                 mayStay || isDrift || isUndoneToo || Objects.equals(wanted, held),
                 5,
@@ -269,7 +272,9 @@ final class Judge {
             Told.Answered answer, Set<String> edited, Map<String, Integer> goal, Map<String, Integer> now) {
         if (answer.message().contains("the read has failed")) {
             require(
-                    isCorrecting || !unsettled.isEmpty() || edited.stream().anyMatch(this::isAdded)
+                    isCorrecting
+                            || !unsettled.isEmpty()
+                            || edited.stream().anyMatch(this::isAdded)
                             || waiting.stream().anyMatch(one -> one.told().undone() >= 0),
                     4,
                     "a failed read blocks a change");

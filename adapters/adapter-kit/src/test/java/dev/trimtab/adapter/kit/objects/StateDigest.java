@@ -56,9 +56,10 @@ final class StateDigest {
             case Enum<?> constant -> constant.name().hashCode();
             case Number number -> number.longValue();
             case Boolean _, URI _, Path _ -> value.hashCode();
-            case JsonNode json -> json.isValueNode()
-                    ? text(json.asText())
-                    : json.isArray() ? digest(json.valueStream().toList()) : digest(json.properties());
+            case JsonNode json ->
+                json.isValueNode()
+                        ? text(json.asText())
+                        : json.isArray() ? digest(json.valueStream().toList()) : digest(json.properties());
             case Optional<?> optional -> digest(optional.orElse(null));
             case Map<?, ?> map -> digest(map.entrySet());
             case Map.Entry<?, ?> entry -> mix(mix(5, digest(entry.getKey())), digest(entry.getValue()));

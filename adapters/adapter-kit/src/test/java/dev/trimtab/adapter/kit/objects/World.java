@@ -272,10 +272,7 @@ final class World {
             if (isCorrecting) {
                 backend.prepareCorrection(TARGET);
             }
-            backend.apply(
-                    TARGET,
-                    Registry.configuration(log.get(end - 1).after()),
-                    marks(end));
+            backend.apply(TARGET, Registry.configuration(log.get(end - 1).after()), marks(end));
             applied = end;
             message = log.get(end - 1).isUndo() ? backend.remarks(TARGET).toString() : "";
         } catch (BackendException e) {
@@ -295,7 +292,8 @@ final class World {
         Set<Path> deleted = new HashSet<>();
         for (String name : isUndo ? List.of("a", "b") : List.<String>of()) {
             if (all.stream().noneMatch(one -> one.isUndo() && one.edits(name))
-                    && all.stream().anyMatch(one -> one.edits(name) && !one.after().containsKey(name))) {
+                    && all.stream()
+                            .anyMatch(one -> one.edits(name) && !one.after().containsKey(name))) {
                 deleted.add(Path.parse("/record[name=" + name + "]"));
             }
         }

@@ -105,13 +105,14 @@ public record SelectedBackendsResource(
                 call,
                 true,
                 IMPORTED_AT_ONCE,
-                target -> backends.imports().importing(
-                        principal,
-                        target,
-                        backend,
-                        paths,
-                        options.dryRun(),
-                        change -> commit(principal, target, change, options)));
+                target -> backends.imports()
+                        .importing(
+                                principal,
+                                target,
+                                backend,
+                                paths,
+                                options.dryRun(),
+                                change -> commit(principal, target, change, options)));
     }
 
     private BackendOutcomeDto commit(

@@ -148,7 +148,8 @@ public final class Changes {
     CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
         if (options.undoIfRefused()
                 && result.index() > 0
-                && !backends.results().await(result, options.patience().orElseThrow(), principal)
+                && !backends.results()
+                        .await(result, options.patience().orElseThrow(), principal)
                         .isComplete()) {
             return result.withNotices(result.notices()
                     .withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction "
@@ -195,7 +196,7 @@ public final class Changes {
     /** Undoes a transaction, as {@link #commit} does. */
     CommitResult rollBack(Principal principal, long index, WriteOptions options) {
         var request = new RollbackCommand(
-                options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun())
+                        options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun())
                 .withNoOverwrite(options.noOverwrite());
         CommitResult result = orRequest(
                 options,
@@ -248,8 +249,9 @@ public final class Changes {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
         long begun = System.nanoTime();
-        Optional<List<TargetResult>> results =
-                options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, principal, result, wait, options));
+        Optional<List<TargetResult>> results = options.patience()
+                .filter(_ -> result.index() > 0)
+                .map(wait -> await(ctx, principal, result, wait, options));
         List<ApiTargetChangeDto> targets = targets(result, withEdits, results);
         options.patience()
                 .ifPresent(wait ->
@@ -341,7 +343,8 @@ public final class Changes {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 
-    private List<TargetResult> await(Context ctx, Principal principal, CommitResult result, Duration wait, WriteOptions options) {
+    private List<TargetResult> await(
+            Context ctx, Principal principal, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
         Duration left = options.undoIfRefused() ? Duration.ZERO : wait; // undoneIfRefused has waited
         BackendResults.Awaited awaited = backends.results().await(result, left, null);

@@ -77,7 +77,8 @@ final class EditGroups {
         }
 
         ApiEditGroupDto dto() {
-            var edit = new ApiEditDto(new Path(pattern).toString(), first.before(), first.after(), null, first.service());
+            var edit =
+                    new ApiEditDto(new Path(pattern).toString(), first.before(), first.after(), null, first.service());
             return new ApiEditGroupDto(edit, count, List.copyOf(targets));
         }
     }

@@ -64,6 +64,8 @@ public record TransactionJson(Backends backends, PastService past) {
                     part.status(),
                     part.backends(),
                     part.reason(),
+                    nullIfFalse(
+                            results.containsKey(target) && results.get(target).hasOnlyOverwritten()),
                     part.edits(),
                     part.onlyOwnership(),
                     part.migrated()));
@@ -150,7 +152,8 @@ public record TransactionJson(Backends backends, PastService past) {
     private static ApiEditDto edit(Edit edit, boolean isOfService) {
         String path = edit.path().toString();
         return switch (edit) {
-            case Edit.Put put -> new ApiEditDto(path, raw(put.before()), raw(put.json()), null, nullIfFalse(isOfService));
+            case Edit.Put put ->
+                new ApiEditDto(path, raw(put.before()), raw(put.json()), null, nullIfFalse(isOfService));
             case Edit.Delete delete -> new ApiEditDto(path, raw(delete.before()), null, null, nullIfFalse(isOfService));
         };
     }

@@ -77,7 +77,8 @@ public final class EditPlan {
                 && written(node -> !node.choices().isEmpty()).findAny().isPresent();
         if (deletes.isEmpty()
                 && !needsCases
-                && written(SchemaNode::isKey).noneMatch(key -> key.schema().type().hasCanonicalForm())
+                && written(SchemaNode::isKey)
+                        .noneMatch(key -> key.schema().type().hasCanonicalForm())
                 && writes().allMatch(write ->
                         codec.root().descendant(write.path()).orElseThrow().kind() == Kind.LEAF)) {
             return Optional.empty();
