@@ -9,11 +9,11 @@ import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import jdk.jfr.Event;
+import jdk.jfr.Name;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 import org.junit.jupiter.api.Test;
@@ -26,21 +26,28 @@ class DurabilityTest {
     @TempDir
     private Path folder;
 
+    /** An event has the clock of the forces, which may differ from the wall clock. */
+    @Name("trimtab.Commit")
+    static final class Commit extends Event {}
+
     @Test
     void everyCommitIsForcedOnceBeforeItIsAcknowledged() {
         List<RecordedEvent> forces = new CopyOnWriteArrayList<>();
-        List<Instant[]> commits = new ArrayList<>();
+        List<RecordedEvent> commits = new CopyOnWriteArrayList<>();
 
         try (var events = new RecordingStream();
                 var store = RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY))) {
             events.enable("jdk.FileForce").withoutThreshold();
             events.onEvent("jdk.FileForce", forces::add);
+            events.enable(Commit.class).withoutThreshold();
+            events.onEvent("trimtab.Commit", commits::add);
             events.setReuse(false);
             events.startAsync();
             for (int i = 0; i < COMMITS; i++) {
-                Instant began = Instant.now();
+                var commit = new Commit();
+                commit.begin();
                 store.commit(batchOf(50, i));
-                commits.add(new Instant[] {began, Instant.now()});
+                commit.commit();
             }
             events.stop();
         }
@@ -49,10 +56,11 @@ class DurabilityTest {
                 .hasSize(COMMITS)
                 .allMatch(force -> force.getString("path").endsWith(".log"));
         assertThat(commits)
+                .hasSize(COMMITS)
                 .allSatisfy(commit -> assertThat(forces)
                         .as("a force between the commit's beginning and its answer")
-                        .anyMatch(force -> !force.getStartTime().isBefore(commit[0])
-                                && !force.getEndTime().isAfter(commit[1])));
+                        .anyMatch(force -> !force.getStartTime().isBefore(commit.getStartTime())
+                                && !force.getEndTime().isAfter(commit.getEndTime())));
     }
 
     @Test
