@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -88,6 +89,20 @@ class ColleagueEditsTest {
         assertThat(router.device().exchanges.get() - before)
                 .as("reads before and after")
                 .isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void correctionThatLeavesDriftIsNotInSync() {
+        router.close();
+        router = new ConfiguredRouter("correct");
+        router.set("/net/host", "'ours'");
+ router.device().configure("/net/host", "\"theirs\"");
+
+        router.setting("exclusive", "true");
+
+        await().until(() -> router.device().at("/net/host").contains("ours"));
+        router.awaitState("drifted");
+        assertThat(router.device().at(PORT)).isNotEmpty();
     }
 
     @Test

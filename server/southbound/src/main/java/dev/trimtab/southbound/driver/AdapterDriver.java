@@ -246,7 +246,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                 new DeviceReads(context.id(), backend));
         BackendChange change = sequence.attributed(plan.change(), goal);
         return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
-                .correcting(drift(goal));
+                .correcting(drift(goal), false);
     }
 
     /** After a failure the adapter may have lost its files, so it gets everything. */
@@ -265,9 +265,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 List.of(),
                 List.of(),
                 Map.of(),
-                List.of(),
-                new DeviceReads(context.id(), backend),
-                null);
+                List.of(), false, new DeviceReads(context.id(), backend), null);
     }
 
     /** An object may be as the confirmed or as the next configuration has it. Only what is neither is drift. */

@@ -70,8 +70,8 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 : found.correctable(correction).stream()
                         .filter(edit -> !(releases && edit instanceof Edit.Delete) && !isOwnValue(edit, goal))
                         .toList();
-        boolean mayReplace =
-                policy.isExclusive() && !isMigration && (found == null || !(releases || found.withholds(correction)));
+        boolean mayReplace = policy.isExclusive() && !isMigration
+                && (!restoration.route().isWhole() || policy.writesUnread() || (found != null && !releases && !found.withholds(correction)));
 
         var options = new ChangePlanner.Options(
                 goal.waiting().whole() && !isMigration,
@@ -101,7 +101,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     options,
                     mayReplace);
         }
-        return plan.correcting(state.sent().confirmed().isEmpty() ? List.of() : drift);
+        return plan.correcting(
+                state.sent().confirmed().isEmpty() ? List.of() : drift,
+                found != null && found.correctable(correction).size() < found.differences().count());
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */

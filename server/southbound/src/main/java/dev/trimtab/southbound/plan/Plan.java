@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed the nodes that the backend must lack afterwards
  * @param leftBehind the deleted nodes that stay on the backend
  * @param corrected the drift that it overwrites
+ * @param leavesDrift whether it sends everything, and still leaves drift that only another request overwrites
  * @param reads what was read of the backend so far
  * @param services their saved values, to be stored before the change is sent; null for an exclusive backend
  */
@@ -40,8 +41,7 @@ public record Plan(
         List<Path> places,
         List<Path> removed,
         Map<Path, LeftBehind> leftBehind,
-        List<Edit> corrected,
-        DeviceReads reads,
+        List<Edit> corrected, boolean leavesDrift, DeviceReads reads,
         @Nullable PriorState services) {
     public List<TargetSnapshot> from() {
         return restoration.route().from();
@@ -98,10 +98,10 @@ public record Plan(
     }
 
     public Plan with(BackendChange other) {
-        return new Plan(other, restoration, places, removed, leftBehind, corrected, reads, services);
+        return new Plan(other, restoration, places, removed, leftBehind, corrected, leavesDrift, reads, services);
     }
 
-    public Plan correcting(List<Edit> drift) {
-        return new Plan(change, restoration, places, removed, leftBehind, drift, reads, services);
+    public Plan correcting(List<Edit> drift, boolean leavesSome) {
+        return new Plan(change, restoration, places, removed, leftBehind, drift, leavesSome, reads, services);
     }
 }

@@ -24,7 +24,6 @@ import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Cause;
@@ -315,7 +314,7 @@ public final class Reconciler {
             backlog.resent();
             return again();
         }
-        verify(plan.restoration());
+        verify(plan);
         backlog.confirmed(revision);
         report.applied(revision, context.lateSets().threaten(revision));
         drift.applied();
@@ -323,14 +322,15 @@ public final class Reconciler {
     }
 
     /** The comparison after an import or a restore of the device's own values only looks: neither may lead to a correction. */
-    private void verify(Restoration restoration) {
-        Unknown cause = doubt == null && !restoration.drifted().isEmpty() ? Unknown.UNCOMPARED : doubt;
+    private void verify(Plan plan) {
+        boolean hasDrift = plan.leavesDrift() || !plan.restoration().drifted().isEmpty();
+        Unknown cause = doubt == null && hasDrift ? Unknown.UNCOMPARED : doubt;
         doubt = null;
         if (cause != null) {
             report.unverified(cause.cause(), cause.reason());
         }
-        if (restoration.hasImport() || !restoration.drifted().isEmpty()) {
-            drift.look();
+        if (plan.restoration().hasImport() || hasDrift) {
+ drift.look();
         } else if (cause != null) {
             drift.check();
         }
