@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the backends' previews of a dry run, as far as a principal may read them. Thread-safe. */
 public record BackendPreviews(Backends backends, ReadService reads) {
+    private static final String HIDDEN = "the change has secrets that you may not see";
     private static final String NEW_BACKEND =
             "the backend is new, so it is not known what this overwrites there; add the target by itself first";
 
@@ -47,7 +48,11 @@ public record BackendPreviews(Backends backends, ReadService reads) {
         }
         if (change.migrated().isEmpty()
                 && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(reader.model(), edit))) {
-            return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
+            // A comparison would confirm a guess. So at a device, a person is asked whatever it has.
+            return List.of(backends.of(target).stream().noneMatch(BackendController::isDevice)
+                    ? BackendPreview.unknown(BackendId.of(target), HIDDEN)
+                    : new BackendPreview(BackendId.DEFAULT, "", BackendPreview.Outcome.UNKNOWN, HIDDEN + ", and may overwrite other values of them",
+                            List.of(new Conflict(Path.ROOT, null, null, null))));
         }
         if (!reader.isWhole()) {
             return backends.of(target).stream()

@@ -2,6 +2,7 @@ package dev.trimtab.southbound;
 
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,10 +38,43 @@ class ColleagueEditsTest {
                 .isEqualTo(Status.REFUSED);
         assertThat(router.device().at(PORT)).isEmpty();
 
-        router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
+        correct();
 
         router.awaitState("in-sync");
         assertThat(router.device().at(PORT)).contains("uplink", "1500", "client");
+    }
+
+    @Test
+    void undoOfAStoppedChangeWritesNothingAndLeavesTheDrift() {
+        router.importAll();
+        router.device().remove(PORT);
+        CommitResult stopped = router.set(PORT + "/mtu", "9000");
+
+        assertThat(previewOfUndo(stopped)).isEmpty();
+        assertThat(router.result(router.undo(stopped)).message()).isEmpty();
+        router.awaitState("drifted");
+    }
+
+    @Test
+    void refusedCorrectionBlocksNoLaterChange() {
+        router.importAll();
+        router.device().configure("/net/host", "\"theirs\"");
+        router.device().refuseWhatHas("r1");
+        correct();
+        router.awaitState("refused");
+
+        assertThat(router.result(router.set(PORT + "/mtu", "9000")).status()).isEqualTo(Status.APPLIED);
+        router.awaitState("drifted");
+    }
+
+    @Test
+    void deletedValueIsNoDriftInAnEntryThatIsNoLongerOurs() {
+        router.set(PORT + "/text", "'ours'");
+        router.delivered(router.server.commit(ConfiguredRouter.delete(PORT)));
+
+        router.device().configure(PORT + "/text", "\"theirs\"");
+
+        assertThat(router.drift()).isEmpty();
     }
 
     @Test
@@ -114,7 +148,7 @@ class ColleagueEditsTest {
                 router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(update(PORT + "/mtu", "9000"))));
 
         assertThat(router.southbound.previews(
-                        ConfiguredRouter.ROUTER, dryRun.targets().get(ConfiguredRouter.ROUTER)))
+                        ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))))
                 .flatExtracting(BackendPreview::conflicts)
                 .containsExactly(new BackendPreview.Conflict(Path.parse(PORT + "/mtu"), "1400", "1500", "9000"));
     }
@@ -160,7 +194,11 @@ class ColleagueEditsTest {
         assertThat(previewOfUndo(later)).isEmpty();
     }
 
-    private void restartWithout(String... records) {
+    private void correct() {
+ router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
+}
+
+ private void restartWithout(String... records) {
         for (String prefix : records) {
             new Table<>(router.server.store(), prefix, Codec.BYTES).removeIf(_ -> true);
         }

@@ -384,7 +384,7 @@ class UndoTest {
     void markedSecretsAreDeliveredComparedAndGivenBackButNotShown() {
         router.mark("/net/host", "/net/port/name");
         assertThat(router.preview(update("/net/host", "'hush'")))
-                .contains("/net/host is \"(secret)\"")
+                .contains("/net/host has another secret value")
                 .doesNotContain("r1", "hush");
         CommitResult change = router.set("/net", "{'host':'hush','port':[{'name':'new'}]}");
         assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);

@@ -44,6 +44,7 @@ import org.xml.sax.InputSource;
  */
 @Tag("integration")
 @Needs("netconfd")
+@SuppressWarnings("NullAway.Init") // repeat sets the fields
 class CheckSampleTest {
     private static final String TARGET = "/api/v1/targets/box";
     private static final String BOX = "<box xmlns=\"urn:trimtab:test:shapes\"%s>%s</box>";
@@ -54,16 +55,16 @@ class CheckSampleTest {
 
     @Test
     void oneSequenceOfEachShape(@TempDir Path folder) throws Exception {
-        repeat(folder, 1);
+        repeat(folder, 1, new Random(1));
     }
 
     @Test
     @Tag("thorough")
     void manySequencesOfEachShape(@TempDir Path folder) throws Exception {
-        repeat(folder, 20);
+        repeat(folder, 20, new Random(Seed.VALUE));
     }
 
-    private void repeat(Path folder, int rounds) throws Exception {
+    private void repeat(Path folder, int rounds, Random random) throws Exception {
         String yang = Resources.toString(Resources.getResource("check/shapes.yang"), StandardCharsets.UTF_8);
         Files.writeString(
                 Files.createDirectories(folder.resolve("device")).resolve("shapes.yang"),
@@ -87,7 +88,7 @@ class CheckSampleTest {
                     "/system/v1.0.x/system/system/credentials/credential/lab/files",
                     device.credentials(port).toString());
 
-            var random = new Random(Seed.VALUE);
+            
             for (int round = 0; round < rounds; round++) {
                 for (Shape shape : EnumSet.complementOf(EnumSet.of(Shape.UNREADABLE_SECRET))) {
                     repeat(Sample.random(shape, random.nextBoolean() ? Policy.REPORT : Policy.CORRECT, 6, random));
@@ -231,7 +232,7 @@ class CheckSampleTest {
                 words.append(
                                 switch (child.getTagName()) {
                                     case "name" -> "";
-                                    case "clock", "access" -> nodes(child, node + "/");
+                                    case "clock", "utc", "access" -> nodes(child, node + "/");
                                     case "ntp" -> node + " " + nodes(child, node + "/");
                                     case "search", "admin" -> node + "[.=" + child.getTextContent() + "]";
                                     case "port", "link", "rule" -> {

@@ -11,7 +11,11 @@ public interface Systems {
      */
     Findings observe(String configuration) throws BackendRefusedException, BackendUnavailableException;
 
-    /** @param unknown why a system could not be compared; empty if all were. There are differences at the others then */
+    /**
+     * The result of a comparison.
+     *
+     * @param unknown why a system could not be compared; empty if all were. There are differences at the others then
+     */
     record Findings(List<Inspection.Difference> differences, String unknown) {}
 
     /** The drift that the adapter has corrected by itself since the last call. */

@@ -405,7 +405,8 @@ final class DeviceDriver implements Driver {
                 withoutOldValues == null && plan != null && plan.writesOldValues() && blocksLaterChange(goal);
         withoutOldValues = triesLess ? goal.to().revision() : null;
         if (!triesLess) {
-            recorder.refused(goal, reason, _ -> false);
+            backlog.refused();
+ recorder.refused(goal, reason, _ -> false);
         }
         return !triesLess;
     }

@@ -207,9 +207,10 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                         ? " cannot be saved, so an undo will leave it as it is"
                                         : " was changed on the device, and cannot be saved";
                     default ->
-                        " is " + values.device() + " on the device"
-                                + (values.configured() == null ? "" : ", not " + values.configured())
-                                + (values.next() == null ? "; it is deleted" : "; it becomes " + values.next());
+                        (Mask.JSON.equals(values.device())
+                                ? " has another secret value on the device"
+                                : " is " + values.device() + " on the device" + (values.configured() == null ? "" : ", not " + values.configured()))
+                                + (values.next() == null ? "; it is deleted" : Mask.JSON.equals(values.next()) ? "; it is overwritten" : "; it becomes " + values.next());
                 };
     }
 

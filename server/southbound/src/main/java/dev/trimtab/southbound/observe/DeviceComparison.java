@@ -233,14 +233,15 @@ public final class DeviceComparison {
                 .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
     }
 
-    /** At a strict path, a node that is back is an addition like any other. */
+    /** At a strict path, a node that is back is an addition like any other. So is one in an entry that is no longer ours. */
     private Set<Path> addReturned(List<Path> deleted, Additions added) {
         Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
         List<Edit.Delete> returned = ChangedPaths.outermost(deleted).stream()
                 .filter(path -> Nodes.isKnown(given.model(), path)
                         && Nodes.at(given, path).isEmpty()
                         && !settings.isStrict(path)
-                        && !ChangedPaths.isWithin(path, differing))
+                        && !ChangedPaths.isWithin(path, differing)
+                        && Nodes.entityAround(given.model(), path).stream().allMatch(entry -> given.read(entry.id()).isPresent()))
                 .flatMap(path -> added.at(path, true).stream())
                 .toList();
         edits.addAll(returned);

@@ -39,6 +39,10 @@ public final class Backlog {
     private @Nullable Principal requester;
 
     private long requested;
+
+    /** The last such request that the backend has refused. */
+    private long refused;
+
     private boolean isForced;
 
     private boolean signalled;
@@ -123,6 +127,7 @@ public final class Backlog {
     }
 
     public synchronized void add(Change change) {
+        answered = Math.max(answered, refused);
         newest = change.view().snapshot();
         if (steps.size() < CHANGES_MAX) {
             List<Path> touched = change.edits().stream().map(Edit::path).toList();
@@ -175,6 +180,11 @@ public final class Backlog {
                 asked > answered,
                 requested > answered ? requester : null,
                 isForced);
+    }
+
+    /** The backend has refused what was sent. A user's correction in it is tried again only until the next change, which it must not block. */
+    public synchronized void refused() {
+        refused = requested <= seen ? requested : refused;
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */

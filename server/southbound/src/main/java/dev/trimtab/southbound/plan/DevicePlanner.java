@@ -103,7 +103,8 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         }
         return plan.correcting(
                 state.sent().confirmed().isEmpty() ? List.of() : drift,
-                found != null && found.correctable(correction).size() < found.differences().count());
+                // Drift may have been the cause of a refusal.
+                found == null ? goal.known().hasRefused() : found.correctable(correction).size() < found.differences().count());
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed the nodes that the backend must lack afterwards
  * @param leftBehind the deleted nodes that stay on the backend
  * @param corrected the drift that it overwrites
- * @param leavesDrift whether it sends everything, and still leaves drift that only another request overwrites
+ * @param leavesDrift whether the device may differ afterwards, so that it has to be compared
  * @param reads what was read of the backend so far
  * @param services their saved values, to be stored before the change is sent; null for an exclusive backend
  */

@@ -56,7 +56,8 @@ public final class Replay {
     /** The services' edits of leaf-lists so far. They are merged, so a person's later change is the first that overwrites the list. */
     private final List<Edit> ofServices = new ArrayList<>();
 
-    private final Map<Revision, Overwrites> rendered = new HashMap<>();
+    /** The changes with services' output, and those that are tried again. All that they overwrite is named. */
+    private final Map<Revision, Overwrites> named = new HashMap<>();
     private final Map<Revision, Saving> savings = new LinkedHashMap<>();
 
     /**
@@ -81,18 +82,15 @@ public final class Replay {
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
         changes.stream()
-                .filter(change -> change.change().requested().isPresent()
-                        && !state.policy().writesUnread()
-                        && !change.isImportAt(state.id())
-                        && !state.sent().mayHave(change.revision()))
-                .forEach(change -> rendered.put(
+                .filter(change -> (change.change().requested().isPresent() || state.sent().mayHave(change.revision())) && !state.policy().writesUnread() && !change.isImportAt(state.id()))
+                .forEach(change -> named.put(
                         change.revision(),
                         new Overwrites(
                                 ChangedNodes.of(change, change.edits(), intended, _ -> false),
                                 intended,
                                 state,
                                 reads)));
-        List<Overwrites> all = Stream.concat(unsaved.values().stream(), rendered.values().stream())
+        List<Overwrites> all = Stream.concat(unsaved.values().stream(), named.values().stream())
                 .toList();
         List<Path> places = all.stream().flatMap(one -> one.places().stream()).toList();
         Optional<PresentTree> present = places.isEmpty()
@@ -105,7 +103,9 @@ public final class Replay {
             }
             sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
-        restores.values().removeIf(this::givesWay);
+        TargetSnapshot afterwards = Nodes.written(intended, restores.values().stream()
+                .filter(node -> node.kind() == Kind.ABSENT).<Edit>map(node -> new Edit.Delete(node.path(), "")).toList());
+        restores.values().removeIf(node -> givesWay(node, afterwards));
     }
 
     /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
@@ -130,13 +130,13 @@ public final class Replay {
     }
 
     /** Whether a node does not return, since the configuration or somebody at the device has another case of its choice by now. */
-    private boolean givesWay(Node node) {
+    private boolean givesWay(Node node, TargetSnapshot afterwards) {
         Instance at = PathResolver.logged(intended.model(), node.path());
         return node.kind() != Kind.ABSENT
                 && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other ->
-                                        intended.read(other.id()).isPresent() && !restores.containsKey(other.path()))
+                                        afterwards.read(other.id()).isPresent())
                         || reads.showsOtherCase(at, intended, from));
     }
 
@@ -229,7 +229,7 @@ public final class Replay {
                         && present.filter(tree -> unsaved.isMissing(tree, unanswered))
                                 .isPresent())) {
             boolean isUnread = present.isEmpty()
-                    && rendered.containsKey(change.revision())
+                    && named.containsKey(change.revision())
                     && !change.edits().isEmpty();
             Optional<Map<Path, Node>> found = unsaved == null
                             || unsaved.changed().places().isEmpty()
@@ -252,7 +252,7 @@ public final class Replay {
                             ofServices(change, earlier, present),
                             true));
         } else {
-            savings.put(change.revision(), new Saving(change, saved(change.revision()), List.of(), false));
+            savings.put(change.revision(), new Saving(change, saved(change.revision()), present.stream().flatMap(tree -> Stream.ofNullable(named.get(change.revision())).flatMap(all -> all.editedSince(tree, from, change.change().rendered()))).toList(), false));
         }
         if (change.change().isOnlyRendered() && isBatch) {
             ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
@@ -286,7 +286,7 @@ public final class Replay {
 
     /** Their leaf-lists are merged, and their entries keep their positions. */
     private List<Node> ofServices(LoggedChange change, List<TargetSnapshot> earlier, Optional<PresentTree> present) {
-        Overwrites all = rendered.get(change.revision());
+        Overwrites all = named.get(change.revision());
         Predicate<Path> isRendered = change.change().rendered();
         return all == null || present.isEmpty()
                 ? List.of()

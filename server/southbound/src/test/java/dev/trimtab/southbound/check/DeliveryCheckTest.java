@@ -33,6 +33,8 @@ class DeliveryCheckTest {
             READABLE_SECRET | REPORT | false | change access/token=u, undo 1
             READABLE_SECRET | REPORT | false | import, colleague access/admin[.=c], change access/admin[.=u], undo 2
             LEAF_LIST       | REPORT | false | import, colleague search[.=c], service search[.=s], service search[.=s]
+            CHOICE          | REPORT | false | change clock/utc/offset=u, colleague clock/city=c, change clock/city=u, undo 2
+            LEAF            | REPORT | false | lost_answer, change motd=u, colleague motd=c, timer
             LEAF            | REPORT | true  | import, undo 1, correct
             DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
             """)

@@ -83,7 +83,7 @@ final class Explorer {
     }
 
     private boolean tryLast(World from, Step step) {
-        return step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE
+        return (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE)
                 ? tried(from, step).isPresent()
                 : lastSteps.computeIfAbsent(
                         from.key() + step, _ -> tried(from, step).isPresent());

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Judge {
     private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");
+    private static final Pattern WHOLE = Pattern.compile("(?m)^! (\\S+) .*written whole$");
     private static final Pattern RETURNS = Pattern.compile("(?m)^\\+ (\\S+) \"(\\w+)\" returns");
     /** The refusals that a retry ends, or turns into one with advice. */
     private static final String RETRIED = ".*(is locked|mandatory leaf|tried again).*";
@@ -91,7 +92,7 @@ public final class Judge {
         return imports + " " + effects;
     }
 
-    /** @throws Verdict if the step breaks a rule */
+    /** Throws a {@link Verdict} if the step breaks a rule. */
     public void judge(Step step, Scene before, Told told, Scene after) {
         if (step.kind().isFault()) {
             fault = step.kind();
@@ -253,7 +254,7 @@ public final class Judge {
                             || (one.after().has(node)
                                     && Objects.equals(had.get(node), one.after().get(node))));
             require(
-                    isOurs || isUnread || fault == Step.Kind.LOST_ANSWER && !isPreviewed() || !had.has(node),
+                    isOurs || isUnread || (fault == Step.Kind.LOST_ANSWER && !isPreviewed()) || !had.has(node),
                     "4 a colleague's value goes unnamed",
                     node);
             require(
@@ -328,6 +329,7 @@ public final class Judge {
                     "4 a readable value is not saved",
                     told.preview());
             if (told.status().equals("applied")) {
+                WHOLE.matcher(told.preview()).results().forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
                 changed.forEach(node -> require(
                         Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node),
                         "5 applied, but the device differs",
@@ -394,7 +396,7 @@ public final class Judge {
 
         /** Whether the entry or the choice around a node is as the change left it. */
         private boolean isSurrounded(String node, Effect undone) {
-            String around = Values.isEntry(node) ? node : node.substring(0, node.lastIndexOf('/'));
+            String around = Values.isEntry(node) ? node : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
             return around.equals("/box")
                     || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
         }
@@ -433,7 +435,7 @@ public final class Judge {
             boolean hasMoreAdvice =
                     told.status().equals(Told.DENIED) && told.message().contains("--");
             String sync = after.state().sync();
-            boolean isOver = step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER
+            boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
                     ? !sync.equals("refused") || !after.state().message().equals(advice)
                     : sync.equals("in-sync") || sync.equals("pending");
             // No adoption takes a hash, and the next one says so.

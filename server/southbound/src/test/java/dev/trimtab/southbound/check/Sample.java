@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * A random sequence of the check, with what the check's server and device have made of each step. A test at a real device repeats it.
- * It has no services, timers and faults, and no passwords, which few real devices hash.
+ * It has no services, timers and faults, and sets no default, which some devices do not store.
  */
 public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
     private static final Set<Step.Kind> KINDS = Set.of(
@@ -28,7 +28,7 @@ public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
         var setting = new Setting(policy, false);
         var explorer = new Explorer(shape, setting);
         List<Step> steps = shape.steps(length).stream()
-                .filter(step -> KINDS.contains(step.kind()))
+                .filter(step -> KINDS.contains(step.kind()) && !step.argument().endsWith("mtu=1500"))
                 .toList();
         List<Outcome> outcomes = new ArrayList<>();
         Explorer.World world = explorer.start();

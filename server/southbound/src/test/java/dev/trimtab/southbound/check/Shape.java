@@ -23,10 +23,10 @@ public enum Shape {
             List.of("link[a]/kind=u", "link[a]/text=u", "-link[a]"),
             List.of("link[a]/kind=c", "link[a]/text=c", "-link[a]/text", "-link[a]")),
     CHOICE(
-            "clock/offset=a",
+            "clock/utc/offset=a",
             "clock/city=s",
-            List.of("clock/city=u", "clock/offset=u", "-clock"),
-            List.of("clock/city=c", "clock/offset=c", "-clock")),
+            List.of("clock/city=u", "clock/utc/offset=u", "-clock"),
+            List.of("clock/city=c", "clock/utc/offset=c", "-clock")),
     PRESENCE(
             "ntp/server=a ntp/peer=a",
             "ntp/peer=s",

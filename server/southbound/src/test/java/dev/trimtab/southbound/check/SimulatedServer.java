@@ -202,11 +202,16 @@ final class SimulatedServer implements BackendHistory {
 
     private Told commit(Version next) {
         List<BackendPreview> previews = preview(next.change().change());
-        log.add(next);
+ add(next);
         deliver();
         return told(
                 previews.stream().map(BackendPreview::text).collect(Collectors.joining("\n")),
                 previews.stream().anyMatch(one -> one.outcome() == BackendPreview.Outcome.REFUSED));
+    }
+
+    private void add(Version next) {
+        log.add(next);
+        correction = refusal.isEmpty() || correction == Step.Kind.TIMER ? correction : null;
     }
 
     private List<BackendPreview> preview(TargetChange change) {
@@ -242,7 +247,7 @@ final class SimulatedServer implements BackendHistory {
 
     private Optional<Told> takeOver(List<Operation> operations, String remark) {
         return Configurations.takeOver(log.getLast(), operations).map(next -> {
-            log.add(next);
+ add(next);
             deliver();
             return told(remark, false);
         });

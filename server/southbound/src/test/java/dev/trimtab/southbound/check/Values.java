@@ -34,8 +34,7 @@ public final class Values {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String RULES = "/box/rule";
     private static final Map<String, String> MANDATORY = Map.of("/box/rule[", "/action", "/box/link[", "/kind");
-    private static final Map<String, String> OTHER_CASE =
-            Map.of("/box/clock/city", "/box/clock/offset", "/box/clock/offset", "/box/clock/city");
+    private static final String CLOCK = "/box/clock/";
 
     private final SequencedMap<String, String> nodes;
     private final String text;
@@ -69,7 +68,9 @@ public final class Values {
 
     private static void put(SequencedMap<String, String> nodes, String node, String value) {
         entryAround(node).ifPresent(entry -> nodes.putIfAbsent(entry, ""));
-        nodes.remove(OTHER_CASE.get(node));
+        if (node.startsWith(CLOCK)) { // each case has one leaf
+            nodes.keySet().removeIf(other -> other.startsWith(CLOCK));
+        }
         nodes.put(node, value);
     }
 

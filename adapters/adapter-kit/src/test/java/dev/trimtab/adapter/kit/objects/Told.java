@@ -37,7 +37,11 @@ sealed interface Told {
     /** The transactions up to one with this number were sent. */
     record Answered(int number, Result result, String message) implements Told {}
 
-    /** @param drift by record; null if it is not known */
+    /**
+     * A target's state.
+     *
+     * @param drift by record; null if it is not known
+     */
     record Compared(@Nullable Map<String, String> drift) implements Told {}
 
     /** The user asks for a correction. It is over with the first answer that is not pending. */
