@@ -152,7 +152,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
-                        .filter(_ -> Nodes.at(plan.to(), node.path()).isEmpty());
+                        .filter(_ -> conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
             case ORDER ->
                 Stream.of("! " + node.path() + " has another order on the device"
                                 + (plan.restoration().drifted().contains(node.path())

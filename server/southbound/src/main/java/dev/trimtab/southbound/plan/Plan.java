@@ -61,6 +61,10 @@ public record Plan(
                 || (services != null && !services.restored().isEmpty());
     }
 
+    private boolean creates(Path entry) {
+        return isWhole() || (places.contains(Nodes.list(entry)) && !Nodes.list(entry).equals(entry)) || from().stream().anyMatch(one -> Nodes.at(one, entry).isEmpty());
+    }
+
     /** Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. */
     public boolean releasesExclusive(DeliveryState state, Supplier<List<LoggedChange>> changes) {
         return state.policy().isExclusive()
@@ -89,7 +93,7 @@ public record Plan(
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {
                         case VALUE -> !next.equals(Optional.of(node.text()));
-                        case ABSENT -> !Nodes.at(to(), node.path()).isEmpty();
+                        case ABSENT -> Nodes.at(to(), node.path()).stream().anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
                         case ENTRY, ORDER -> false;
