@@ -238,9 +238,7 @@ public final class BackendController implements Controller {
     private List<BackendPreview> preview(Migrated migration) {
         String text = "";
         if (migration.notes().stream().anyMatch(note -> note.kind() == MigrationNote.Kind.LOST)) {
-            text = connection.netconf() == null
-                    ? "! the device loses the values that the new model lacks\n"
-                    : "= the values that the new model lacks stay on the device\n";
+            text = "! over gNMI, the device loses the values that the new model lacks; over NETCONF they stay\n";
         }
         if (ManagementPolicy.of(connection).deletesAdditions()) {
             text += "! the device is held afterwards if the new model shows nodes that a correction would delete\n";

@@ -77,10 +77,15 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                         .thenComparingInt(Checked::count)
                         .thenComparing(one -> one.drift().isEmpty()))
                 .orElse(Checked.unknown("", ""));
-        if (source.drift().isEmpty() && backends.of(target).stream().anyMatch(one -> one.report().hasRefused())) {
-            throw new Failure.FailedPrecondition("nothing is adopted, since the backend has refused a change. Undo that change first; 'trimtab targets " + target + "' says why it is refused").asException();
+        if (source.drift().isEmpty()
+                && backends.of(target).stream().anyMatch(one -> one.report().hasRefused())) {
+            throw new Failure.FailedPrecondition(
+                            "nothing is adopted, since the backend has refused a change. Undo that change first; 'trimtab targets "
+                                    + target + "' says why it is refused")
+                    .asException();
         }
-        Drift drift = source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        Drift drift =
+                source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
         if (drift.edits().isEmpty() && drift.count() > 0) {
             throw new Failure.FailedPrecondition(Drift.NOT_ADOPTABLE).asException();
         }

@@ -28,12 +28,39 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the backends' previews of a dry run, as far as a principal may read them. Thread-safe. */
 public record BackendPreviews(Backends backends, ReadService reads) {
-    private static final String HIDDEN = "the change has secrets that you may not see";
+
     private static final String NEW_BACKEND =
             "the backend is new, so it is not known what this overwrites there; add the target by itself first";
 
     /** A text cannot be cut by paths, so who may read only a part of the target gets only the conflicts. */
     public List<BackendPreview> of(
+            Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo) {
+        List<BackendPreview> all = compared(principal, target, changes, isUndo);
+        return Stream.concat(all.stream(), overHiddenSecrets(target, changes)).toList();
+    }
+
+    /** A comparison would confirm a guess. So a change of secrets that its author may not see counts as a conflict at each device. */
+    private Stream<BackendPreview> overHiddenSecrets(TargetId target, Map<TargetId, TargetChange> changes) {
+        TargetChange change = Objects.requireNonNull(changes.get(target));
+        boolean isHidden = writes(changes, target)
+                && change.migrated().isEmpty()
+                && change.lineage().importedFrom() == null
+                && change.edits().stream()
+                        .anyMatch(edit -> String.valueOf(edit.before()).contains(Mask.JSON)
+                                || (edit instanceof Edit.Put put
+                                        && put.json().contains(Mask.JSON)
+                                        && !put.json().contains("{")));
+        return backends.of(target).stream()
+                .filter(one -> isHidden && one.isDevice() && !one.connection().isObserved())
+                .map(one -> new BackendPreview(
+                        one.id().name(),
+                        "",
+                        BackendPreview.Outcome.CHANGE,
+                        "! this replaces secrets that you may not see, and the device may have other values of them\n",
+                        List.of(new Conflict(Path.ROOT, null, null, null))));
+    }
+
+    private List<BackendPreview> compared(
             Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo) {
         TargetChange given = Objects.requireNonNull(changes.get(target));
         TargetChange change = isUndo && !given.lineage().isUndo() ? given.with(Lineage.UNDO) : given;
@@ -48,11 +75,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
         }
         if (change.migrated().isEmpty()
                 && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(reader.model(), edit))) {
-            // A comparison would confirm a guess. So at a device, a person is asked whatever it has.
-            return List.of(backends.of(target).stream().noneMatch(BackendController::isDevice)
-                    ? BackendPreview.unknown(BackendId.of(target), HIDDEN)
-                    : new BackendPreview(BackendId.DEFAULT, "", BackendPreview.Outcome.UNKNOWN, HIDDEN + ", and may overwrite other values of them",
-                            List.of(new Conflict(Path.ROOT, null, null, null))));
+            return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
         }
         if (!reader.isWhole()) {
             return backends.of(target).stream()

@@ -8,13 +8,19 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.driver.BackendPreview;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,7 +136,7 @@ class ColleagueEditsTest {
         router.close();
         router = new ConfiguredRouter("correct");
         router.set("/net/host", "'ours'");
- router.device().configure("/net/host", "\"theirs\"");
+        router.device().configure("/net/host", "\"theirs\"");
 
         router.setting("exclusive", "true");
 
@@ -151,6 +157,20 @@ class ColleagueEditsTest {
                         ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))))
                 .flatExtracting(BackendPreview::conflicts)
                 .containsExactly(new BackendPreview.Conflict(Path.parse(PORT + "/mtu"), "1400", "1500", "9000"));
+    }
+
+    @Test
+    void changeOfASecretThatItsAuthorMayNotSeeIsAConflict() {
+        var change = new TargetChange(
+                new ModelId("net", "1.0.0"),
+                new Revision(1),
+                List.of(new Edit.Put(Path.parse("/net/host"), Mask.JSON, Mask.JSON)));
+
+        assertThat(router.service()
+                        .previews()
+                        .of(TestServer.ADMIN, ConfiguredRouter.ROUTER, Map.of(ConfiguredRouter.ROUTER, change), false))
+                .flatExtracting(BackendPreview::conflicts)
+                .contains(new BackendPreview.Conflict(Path.ROOT, null, null, null));
     }
 
     @Test
@@ -195,10 +215,10 @@ class ColleagueEditsTest {
     }
 
     private void correct() {
- router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
-}
+        router.southbound.correct(TestServer.ADMIN, ConfiguredRouter.ROUTER, false);
+    }
 
- private void restartWithout(String... records) {
+    private void restartWithout(String... records) {
         for (String prefix : records) {
             new Table<>(router.server.store(), prefix, Codec.BYTES).removeIf(_ -> true);
         }

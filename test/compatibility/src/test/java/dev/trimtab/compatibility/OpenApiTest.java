@@ -77,16 +77,19 @@ class OpenApiTest {
         String after = """
                 {"paths": {"a": {"$ref": "#/components/schemas/%1$s"}}, "components": {"schemas": {"%1$s": {"type": "%2$s"}}}}""";
 
-        assertThat(removed(before, JSON.readTree(after.formatted("Plan", "object")))).isEmpty();
-        assertThat(removed(before, JSON.readTree(after.formatted("Plan", "string")))).isNotEmpty();
-        assertThat(removed(before, JSON.readTree(after.formatted("Other", "object")))).isNotEmpty();
+        assertThat(removed(before, JSON.readTree(after.formatted("Plan", "object"))))
+                .isEmpty();
+        assertThat(removed(before, JSON.readTree(after.formatted("Plan", "string"))))
+                .isNotEmpty();
+        assertThat(removed(before, JSON.readTree(after.formatted("Other", "object"))))
+                .isNotEmpty();
     }
 
     private static Set<String> removed(JsonNode before, JsonNode after) {
         Set<String> removed = facts(before);
         JsonNode comparable = after.deepCopy();
- inlineNamedSchemas(before, comparable, after);
- removed.removeAll(facts(comparable));
+        inlineNamedSchemas(before, comparable, after);
+        removed.removeAll(facts(comparable));
         // A leaf may become optional or empty: every request that was valid still is.
         removed.removeIf(fact -> fact.endsWith(" x-yang-mandatory") || fact.endsWith(" minLength"));
         return removed;
@@ -95,7 +98,8 @@ class OpenApiTest {
     /** A schema may become a component that has its title as the name. A generated client then has the same class. */
     private static void inlineNamedSchemas(JsonNode before, JsonNode after, JsonNode document) {
         String component = "/components/schemas/" + before.path("title").asText();
-        if (after.path("$ref").asText().equals("#" + component) && document.at(component) instanceof ObjectNode schema) {
+        if (after.path("$ref").asText().equals("#" + component)
+                && document.at(component) instanceof ObjectNode schema) {
             ((ObjectNode) after).setAll(schema);
         } else {
             before.properties().forEach(one -> inlineNamedSchemas(one.getValue(), after.path(one.getKey()), document));

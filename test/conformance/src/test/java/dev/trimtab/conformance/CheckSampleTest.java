@@ -88,7 +88,6 @@ class CheckSampleTest {
                     "/system/v1.0.x/system/system/credentials/credential/lab/files",
                     device.credentials(port).toString());
 
-            
             for (int round = 0; round < rounds; round++) {
                 for (Shape shape : EnumSet.complementOf(EnumSet.of(Shape.UNREADABLE_SECRET))) {
                     repeat(Sample.random(shape, random.nextBoolean() ? Policy.REPORT : Policy.CORRECT, 6, random));

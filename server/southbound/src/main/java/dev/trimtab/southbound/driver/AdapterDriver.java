@@ -265,7 +265,10 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 List.of(),
                 List.of(),
                 Map.of(),
-                List.of(), false, new DeviceReads(context.id(), backend), null);
+                List.of(),
+                false,
+                new DeviceReads(context.id(), backend),
+                null);
     }
 
     /** An object may be as the confirmed or as the next configuration has it. Only what is neither is drift. */

@@ -406,7 +406,7 @@ final class DeviceDriver implements Driver {
         withoutOldValues = triesLess ? goal.to().revision() : null;
         if (!triesLess) {
             backlog.refused();
- recorder.refused(goal, reason, _ -> false);
+            recorder.refused(goal, reason, _ -> false);
         }
         return !triesLess;
     }

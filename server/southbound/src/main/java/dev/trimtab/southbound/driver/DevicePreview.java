@@ -208,9 +208,14 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                         : " was changed on the device, and cannot be saved";
                     default ->
                         (Mask.JSON.equals(values.device())
-                                ? " has another secret value on the device"
-                                : " is " + values.device() + " on the device" + (values.configured() == null ? "" : ", not " + values.configured()))
-                                + (values.next() == null ? "; it is deleted" : Mask.JSON.equals(values.next()) ? "; it is overwritten" : "; it becomes " + values.next());
+                                        ? " has another secret value on the device"
+                                        : " is " + values.device() + " on the device"
+                                                + (values.configured() == null ? "" : ", not " + values.configured()))
+                                + (values.next() == null
+                                        ? "; it is deleted"
+                                        : Mask.JSON.equals(values.next())
+                                                ? "; it is overwritten"
+                                                : "; it becomes " + values.next());
                 };
     }
 

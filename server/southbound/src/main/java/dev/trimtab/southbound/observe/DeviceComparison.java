@@ -241,8 +241,10 @@ public final class DeviceComparison {
                         && Nodes.at(given, path).isEmpty()
                         && !settings.isStrict(path)
                         && !ChangedPaths.isWithin(path, differing)
-                        && Nodes.entityAround(given.model(), path).stream().allMatch(entry -> given.read(entry.id()).isPresent()))
+                        && Nodes.entityAround(given.model(), path).stream()
+                                .allMatch(entry -> given.read(entry.id()).isPresent()))
                 .flatMap(path -> added.at(path, true).stream())
+                .filter(edit -> !differing.contains(edit.path()))
                 .toList();
         edits.addAll(returned);
         return returned.stream().map(Edit::path).collect(Collectors.toSet());

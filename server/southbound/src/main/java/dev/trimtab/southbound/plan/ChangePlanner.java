@@ -82,7 +82,9 @@ public record ChangePlanner(DeliveryState state, long term) {
                 diff.places(),
                 diff.removed(),
                 leftBehind,
-                List.of(), false, reads,
+                List.of(),
+                false,
+                reads,
                 diff.prior());
     }
 
@@ -97,7 +99,15 @@ public record ChangePlanner(DeliveryState state, long term) {
                             change.replacements().stream().map(BackendChange.Replacement::path))
                     .toList();
             return new Plan(
-                    change, restoration, places, change.deletes(), unrestored(restoration), List.of(), false, reads, null);
+                    change,
+                    restoration,
+                    places,
+                    change.deletes(),
+                    unrestored(restoration),
+                    List.of(),
+                    false,
+                    reads,
+                    null);
         }
         // A NETCONF device is replaced by a comparison with what it shows.
         List<Path> hidden = state.memory().paths(DeviceMemory.Kind.HIDDEN).stream()
@@ -105,7 +115,8 @@ public record ChangePlanner(DeliveryState state, long term) {
                         Nodes.isKnown(to.model(), path) && Nodes.at(to, path).isEmpty())
                 .toList();
         var change = new BackendChange(term, hidden, Difference.whole(term, to).replacements(), List.of());
-        return new Plan(change, restoration, List.of(Path.ROOT), route.removed(), Map.of(), List.of(), false, reads, null);
+        return new Plan(
+                change, restoration, List.of(Path.ROOT), route.removed(), Map.of(), List.of(), false, reads, null);
     }
 
     private static Map<Path, LeftBehind> unrestored(Restoration restoration) {

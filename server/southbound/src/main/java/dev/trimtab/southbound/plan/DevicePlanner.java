@@ -70,8 +70,11 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 : found.correctable(correction).stream()
                         .filter(edit -> !(releases && edit instanceof Edit.Delete) && !isOwnValue(edit, goal))
                         .toList();
-        boolean mayReplace = policy.isExclusive() && !isMigration
-                && (!restoration.route().isWhole() || policy.writesUnread() || (found != null && !releases && !found.withholds(correction)));
+        boolean mayReplace = policy.isExclusive()
+                && !isMigration
+                && (!restoration.route().isWhole()
+                        || policy.writesUnread()
+                        || (found != null && !releases && !found.withholds(correction)));
 
         var options = new ChangePlanner.Options(
                 goal.waiting().whole() && !isMigration,
@@ -104,7 +107,10 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         return plan.correcting(
                 state.sent().confirmed().isEmpty() ? List.of() : drift,
                 // Drift may have been the cause of a refusal.
-                found == null ? goal.known().hasRefused() : found.correctable(correction).size() < found.differences().count());
+                found == null
+                        ? goal.known().hasRefused()
+                        : found.correctable(correction).size()
+                                < found.differences().count());
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */

@@ -81,7 +81,8 @@ final class GoneEntries {
             throw new BackendRefusedException("nothing is sent, since the device does not show "
                     + StateReport.listed(configured)
                     + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
-                    + " --correct', or undo the change of that entry and accept the deletion with " + drift + " --adopt'");
+                    + " --correct', or undo the change of that entry and accept the deletion with " + drift
+                    + " --adopt'");
         }
         return Set.copyOf(gone);
     }

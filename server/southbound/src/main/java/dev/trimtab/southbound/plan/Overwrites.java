@@ -86,7 +86,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 written.add(at);
                 gone.around(at.path(), keepsGaps && !isShown && state.policy().readsBack() ? earlier : List.of())
                         .filter(_ -> !earlier.stream().allMatch(one -> ChangedNodes.agree(one, intended, at)))
-.ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+                        .ifPresent(entry -> nodes.putIfAbsent(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             } else if (state.policy().isExclusive() && Nodes.isEntity(at)) {
                 displaced.put(at.path(), at.path());
             }
@@ -235,20 +235,28 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
 
     /** The values that a second try overwrites, and that none of our configurations has. Somebody may have set them after the first. */
     Stream<Node> editedSince(PresentTree present, List<TargetSnapshot> sent, Predicate<Path> isRendered) {
- TargetSnapshot shown = Nodes.with(intended, present.tree());
+        TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Node> nodes = new LinkedHashMap<>();
         Predicate<Instance> note = at -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST && isRendered.test(at.path());
-            if (Nodes.isValue(at.schema()) && !isMerged && !hashed().isPassword(at)
-                    && shown.read(at.id()).filter(node -> !Nodes.isDefault(at.schema(), node)).isPresent()
-                    && sent.stream().noneMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at))) {
+            if (Nodes.isValue(at.schema())
+                    && !isMerged
+                    && !hashed().isPassword(at)
+                    && shown.read(at.id())
+                            .filter(node -> !Nodes.isDefault(at.schema(), node))
+                            .isPresent()
+                    && sent.stream()
+                            .noneMatch(one ->
+                                    one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at))) {
                 ChangedNodes.describe(shown, at, at.path(), nodes);
             }
             return true;
         };
         changed.walk(at -> {
             List<Path> displaced = changed.after().read(at.id()).stream()
-                    .flatMap(_ -> Nodes.otherCases(intended.model(), at).stream()).map(Instance::path).toList();
+                    .flatMap(_ -> Nodes.otherCases(intended.model(), at).stream())
+                    .map(Instance::path)
+                    .toList();
             new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false).walk(note);
             return note.test(at);
         });

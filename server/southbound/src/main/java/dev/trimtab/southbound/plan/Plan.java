@@ -41,7 +41,9 @@ public record Plan(
         List<Path> places,
         List<Path> removed,
         Map<Path, LeftBehind> leftBehind,
-        List<Edit> corrected, boolean leavesDrift, DeviceReads reads,
+        List<Edit> corrected,
+        boolean leavesDrift,
+        DeviceReads reads,
         @Nullable PriorState services) {
     public List<TargetSnapshot> from() {
         return restoration.route().from();
@@ -62,7 +64,9 @@ public record Plan(
     }
 
     private boolean creates(Path entry) {
-        return isWhole() || (places.contains(Nodes.list(entry)) && !Nodes.list(entry).equals(entry)) || from().stream().anyMatch(one -> Nodes.at(one, entry).isEmpty());
+        return isWhole()
+                || (places.contains(Nodes.list(entry)) && !Nodes.list(entry).equals(entry))
+                || from().stream().anyMatch(one -> Nodes.at(one, entry).isEmpty());
     }
 
     /** Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. */
@@ -93,7 +97,9 @@ public record Plan(
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {
                         case VALUE -> !next.equals(Optional.of(node.text()));
-                        case ABSENT -> Nodes.at(to(), node.path()).stream().anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
+                        case ABSENT ->
+                            Nodes.at(to(), node.path()).stream()
+                                    .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
                         case ENTRY, ORDER -> false;

@@ -58,6 +58,7 @@ public final class Replay {
 
     /** The changes with services' output, and those that are tried again. All that they overwrite is named. */
     private final Map<Revision, Overwrites> named = new HashMap<>();
+
     private final Map<Revision, Saving> savings = new LinkedHashMap<>();
 
     /**
@@ -82,7 +83,10 @@ public final class Replay {
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
         changes.stream()
-                .filter(change -> (change.change().requested().isPresent() || state.sent().mayHave(change.revision())) && !state.policy().writesUnread() && !change.isImportAt(state.id()))
+                .filter(change ->
+                        (change.change().requested().isPresent() || state.sent().mayHave(change.revision()))
+                                && !state.policy().writesUnread()
+                                && !change.isImportAt(state.id()))
                 .forEach(change -> named.put(
                         change.revision(),
                         new Overwrites(
@@ -103,8 +107,12 @@ public final class Replay {
             }
             sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
-        TargetSnapshot afterwards = Nodes.written(intended, restores.values().stream()
-                .filter(node -> node.kind() == Kind.ABSENT).<Edit>map(node -> new Edit.Delete(node.path(), "")).toList());
+        TargetSnapshot afterwards = Nodes.written(
+                intended,
+                restores.values().stream()
+                        .filter(node -> node.kind() == Kind.ABSENT)
+                        .<Edit>map(node -> new Edit.Delete(node.path(), ""))
+                        .toList());
         restores.values().removeIf(node -> givesWay(node, afterwards));
     }
 
@@ -135,8 +143,7 @@ public final class Replay {
         return node.kind() != Kind.ABSENT
                 && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
-                                .anyMatch(other ->
-                                        afterwards.read(other.id()).isPresent())
+                                .anyMatch(other -> afterwards.read(other.id()).isPresent())
                         || reads.showsOtherCase(at, intended, from));
     }
 
@@ -252,7 +259,17 @@ public final class Replay {
                             ofServices(change, earlier, present),
                             true));
         } else {
-            savings.put(change.revision(), new Saving(change, saved(change.revision()), present.stream().flatMap(tree -> Stream.ofNullable(named.get(change.revision())).flatMap(all -> all.editedSince(tree, from, change.change().rendered()))).toList(), false));
+            savings.put(
+                    change.revision(),
+                    new Saving(
+                            change,
+                            saved(change.revision()),
+                            present.stream()
+                                    .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
+                                            .flatMap(all -> all.editedSince(
+                                                    tree, from, change.change().rendered())))
+                                    .toList(),
+                            false));
         }
         if (change.change().isOnlyRendered() && isBatch) {
             ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()

@@ -330,7 +330,7 @@ public final class Reconciler {
             report.unverified(cause.cause(), cause.reason());
         }
         if (plan.restoration().hasImport() || hasDrift) {
- drift.look();
+            drift.look();
         } else if (cause != null) {
             drift.check();
         }

@@ -329,7 +329,9 @@ public final class Judge {
                     "4 a readable value is not saved",
                     told.preview());
             if (told.status().equals("applied")) {
-                WHOLE.matcher(told.preview()).results().forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
+                WHOLE.matcher(told.preview())
+                        .results()
+                        .forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
                 changed.forEach(node -> require(
                         Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node),
                         "5 applied, but the device differs",
@@ -396,7 +398,9 @@ public final class Judge {
 
         /** Whether the entry or the choice around a node is as the change left it. */
         private boolean isSurrounded(String node, Effect undone) {
-            String around = Values.isEntry(node) ? node : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
+            String around = Values.isEntry(node)
+                    ? node
+                    : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
             return around.equals("/box")
                     || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
         }

@@ -202,7 +202,7 @@ final class SimulatedServer implements BackendHistory {
 
     private Told commit(Version next) {
         List<BackendPreview> previews = preview(next.change().change());
- add(next);
+        add(next);
         deliver();
         return told(
                 previews.stream().map(BackendPreview::text).collect(Collectors.joining("\n")),
@@ -247,7 +247,7 @@ final class SimulatedServer implements BackendHistory {
 
     private Optional<Told> takeOver(List<Operation> operations, String remark) {
         return Configurations.takeOver(log.getLast(), operations).map(next -> {
- add(next);
+            add(next);
             deliver();
             return told(remark, false);
         });

@@ -143,8 +143,8 @@ class EverySequenceTest {
     private World replay(String policy, Reached state) {
         var world = new World(policy, new FakeContext(ProvenanceTest.MODEL, folder), state.looks());
         state.steps().forEach(step -> {
- var _ = step.action().test(world);
-});
+            var _ = step.action().test(world);
+        });
         return world;
     }
 }
