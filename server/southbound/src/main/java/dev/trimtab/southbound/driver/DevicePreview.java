@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSnapshot present) {
     private static final int LINES_MAX = 200;
 
-    /** @param trial asks the device itself what it would make of the operations */
+    /** All previews. The trial asks the device itself what it would make of the operations. */
     public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial)
             throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);

@@ -165,8 +165,10 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     /** Whether the device has no drift at the places of a plan, and services have nothing to give back. */
     private boolean replacesOnlyOurs(Plan plan) {
         TargetSnapshot to = plan.to();
-        List<Path> places = plan.change().replacements().stream()
-                .map(BackendChange.Replacement::path)
+        Stream<Path> leafLists = plan.removed().stream()
+                .filter(path -> PathResolver.logged(to.model(), path).schema().kind() == SchemaNode.Kind.LEAF_LIST);
+        List<Path> places = Stream.concat(
+                        plan.change().replacements().stream().map(BackendChange.Replacement::path), leafLists)
                 .toList();
         return plan.restoration().drifted().isEmpty()
                 && plan.restoration().savings().stream()

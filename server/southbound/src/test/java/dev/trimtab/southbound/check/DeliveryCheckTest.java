@@ -35,6 +35,7 @@ class DeliveryCheckTest {
             LEAF_LIST       | REPORT | false | import, colleague search[.=c], service search[.=s], service search[.=s]
             CHOICE          | REPORT | false | change clock/utc/offset=u, colleague clock/city=c, change clock/city=u, undo 2
             LEAF            | REPORT | false | lost_answer, change motd=u, colleague motd=c, timer
+            LEAF_LIST       | REPORT | true  | import, change -search[.=a], colleague search[.=c], service search[.=s], service search[.=s]
             LEAF            | REPORT | true  | import, undo 1, correct
             DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
             """)
