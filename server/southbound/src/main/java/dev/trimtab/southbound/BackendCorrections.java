@@ -50,7 +50,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
     /** A held backend. The correction skips it unless it {@code ends} the hold. */
     public record Held(String backend, String since, boolean ends) {}
 
-    /** @param withheld the access that was taken away in the configuration too */
+    /** A correction that is on its way, with the access that was taken away in the configuration too. */
     public record Requested(List<Held> holds, List<Path> withheld) {}
 
     /**

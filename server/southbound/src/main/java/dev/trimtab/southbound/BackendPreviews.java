@@ -120,7 +120,8 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     }
 
     private static Stream<Edit> settings(Map<TargetId, TargetChange> changes) {
-        return Stream.ofNullable(changes.get(TargetId.SYSTEM)).flatMap(system -> system.edits().stream());
+        TargetChange system = changes.get(TargetId.SYSTEM);
+        return system == null ? Stream.empty() : system.edits().stream();
     }
 
     private static Path entry(TargetId target) {
