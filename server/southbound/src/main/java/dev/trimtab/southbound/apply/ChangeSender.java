@@ -101,7 +101,7 @@ public final class ChangeSender {
                 }
             } catch (BackendUnavailableException e) {
                 if (e.isUnanswered() && commit == null) { // a late confirmed commit ends with its session
-                    context.lateSets().add(intended);
+                    context.lateSets().add(intended, parts.get(i));
                 }
                 throw e;
             } catch (BackendRefusedException e) {

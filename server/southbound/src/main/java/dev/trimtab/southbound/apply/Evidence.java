@@ -2,11 +2,13 @@ package dev.trimtab.southbound.apply;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.state.StateReport;
@@ -54,10 +56,7 @@ public record Evidence(
     static List<Path> overwritten(Plan plan) {
         return plan.change().isEmpty()
                 ? List.of()
-                : plan.conflicts().stream()
-                        .map(Overwritten.Node::path)
-                        .distinct()
-                        .toList();
+                : Stream.concat(plan.conflicts().stream().map(Overwritten.Node::path), plan.reordered()).distinct().toList();
     }
 
     public Evidence and(Evidence later) {
@@ -134,6 +133,7 @@ public record Evidence(
     public void note(Plan plan, DeliveryState state, Supplier<List<LoggedChange>> changes) {
         if (plan.restoration().hasImport()) {
             state.records().imports().release(changes.get());
+            forgetHashes(plan.restoration().released(), state.memory());
         }
         if (!state.policy().isExclusive()) {
             state.records()
@@ -144,5 +144,14 @@ public record Evidence(
                                     .filter(path -> leftBehind.get(path) != LeftBehind.KEPT)
                                     .toList());
         }
+    }
+
+    /** Where an import or its undo has changed the configuration, a known hash is that of another value. */
+    private static void forgetHashes(List<Edit> unwritten, DeviceMemory memory) {
+        List<DeviceMemory.Fact> outdated = unwritten.stream()
+                .flatMap(edit -> memory.within(edit.path()).stream())
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED && !fact.digest().isEmpty())
+                .toList();
+        memory.replace(outdated, List.of());
     }
 }

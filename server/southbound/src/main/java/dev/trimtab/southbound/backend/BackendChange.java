@@ -3,6 +3,7 @@ package dev.trimtab.southbound.backend;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,11 @@ public record BackendChange(
 
     public BackendChange with(Marks other) {
         return new BackendChange(term, deletes, replacements, updates, reminder, origin, other);
+    }
+
+    /** The paths at which it deletes or replaces. */
+    public Stream<Path> removals() {
+        return Stream.concat(deletes.stream(), replacements.stream().map(Replacement::path));
     }
 
     public boolean isEmpty() {

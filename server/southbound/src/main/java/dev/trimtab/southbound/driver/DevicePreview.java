@@ -144,12 +144,12 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                             state().id(),
                             "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds. "
                                     + (state().policy().correctsDrift()
-                                            ? "The entries that it changes are written whole"
+                                            ? "The configured entries that it changes are written whole"
                                             : "If an entry that it changes is gone there, it returns with only the changed values")));
             return;
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
-        Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
+        Stream<String> others = Stream.concat(saving.nodes().orElseThrow().stream(), saving.named().stream().filter(node -> node.kind() == Kind.ORDER)).flatMap(node -> switch (node.kind()) {
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
                         .filter(_ -> conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));

@@ -99,7 +99,8 @@ public final class DeviceComparison {
             }
         }
         PresentTree present = reads.decode(given.model(), answer, given.root());
-        if (!reads.isUnderstood(present)) {
+        // A device that has only nodes of other modules may be another one, so it does not count as empty while it is held.
+        if (!(scope == Scope.OURS ? reads.isUnderstood(present) : present.isUnderstood())) {
             return new Observed.Unknown(
                     Cause.NOT_UNDERSTOOD,
                     "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");

@@ -44,6 +44,7 @@ public final class Backlog {
     private long refused;
 
     private boolean isForced;
+    private boolean isRequestLast;
 
     private boolean signalled;
     private boolean closed;
@@ -67,21 +68,21 @@ public final class Backlog {
      * @param whole whether the backend is to get the whole configuration
      * @param requester who has asked for that; null if the server has
      * @param isForced whether that request may delete most of the backend's values
+     * @param isRequestLast whether a user has requested it after all of the changes, so that its preview has shown them
      */
     public record Waiting(
             List<Step> steps,
             @Nullable TargetSnapshot newest,
             boolean incomplete,
             boolean whole,
-            @Nullable Principal requester,
-            boolean isForced) {
+            @Nullable Principal requester, boolean isForced, boolean isRequestLast) {
         public Waiting(
                 List<Step> steps,
                 @Nullable TargetSnapshot newest,
                 boolean incomplete,
                 boolean whole,
                 @Nullable Principal requester) {
-            this(steps, newest, incomplete, whole, requester, false);
+            this(steps, newest, incomplete, whole, requester, false, false);
         }
 
         public Correction correction() {
@@ -96,10 +97,7 @@ public final class Backlog {
                             .toList(),
                     last,
                     incomplete,
-                    whole,
-                    requester,
-                    isForced);
-        }
+                    whole, requester, isForced, isRequestLast); }
     }
 
     /**
@@ -128,6 +126,7 @@ public final class Backlog {
 
     public synchronized void add(Change change) {
         answered = Math.max(answered, refused);
+        isRequestLast = false;
         newest = change.view().snapshot();
         if (steps.size() < CHANGES_MAX) {
             List<Path> touched = change.edits().stream().map(Edit::path).toList();
@@ -152,6 +151,7 @@ public final class Backlog {
     /** The same for a user. */
     public synchronized void correct(Principal user, boolean mayDeleteMost) {
         isForced = mayDeleteMost;
+        isRequestLast = true;
         correct();
         requester = user;
         requested = asked;
@@ -178,8 +178,7 @@ public final class Backlog {
                 newest,
                 forgotten != null,
                 asked > answered,
-                requested > answered ? requester : null,
-                isForced);
+                requested > answered ? requester : null, isForced, requested > answered && isRequestLast);
     }
 
     /** The backend has refused what was sent. A user's correction in it is tried again only until the next change, which it must not block. */

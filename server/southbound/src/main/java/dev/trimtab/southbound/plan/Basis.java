@@ -15,11 +15,12 @@ import java.util.Optional;
  * What the server knows of a shared device when it plans a change.
  *
  * @param sent every configuration of which the device may have something
+ * @param late those of the Sets that got no answer, and may still arrive
  * @param confirmed the one that it confirmed last. Without one it may have the output of an earlier server, as after a recovery
  * @param strictPaths where the change deletes what others have added
  */
 public record Basis(
-        List<TargetSnapshot> sent,
+        List<TargetSnapshot> sent, List<TargetSnapshot> late,
         Optional<TargetSnapshot> confirmed,
         Claims claims,
         PriorValues prior,

@@ -59,8 +59,7 @@ public record ChangePlanner(DeliveryState state, long term) {
             throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
         var basis = new Basis(
-                Route.allSent(state),
-                state.sent().confirmed(),
+                route.sent(state), state.sent().late(), state.sent().confirmed(),
                 claims,
                 state.records().prior(),
                 state.memory(),
@@ -94,10 +93,7 @@ public record ChangePlanner(DeliveryState state, long term) {
         TargetSnapshot to = route.to();
         if (!route.isWhole()) {
             BackendChange change = Difference.between(term, route.from(), to, route.touched());
-            List<Path> places = Stream.concat(
-                            change.deletes().stream(),
-                            change.replacements().stream().map(BackendChange.Replacement::path))
-                    .toList();
+            List<Path> places = change.removals().toList();
             return new Plan(
                     change,
                     restoration,

@@ -53,6 +53,13 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
      */
     public Plan plan(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
             throws BackendRefusedException, BackendUnavailableException {
+        boolean repairs = !goal.followsSteps() && !state.sent().late().isEmpty();
+        return (repairs ? new DevicePlanner(new LateArrivals(state, reads).withoutUnseen(), reads, term) : this)
+                .planFromSent(goal, changes, claims, writesOldValues);
+    }
+
+    private Plan planFromSent(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
+            throws BackendRefusedException, BackendUnavailableException {
         ManagementPolicy policy = state.policy();
         Restoration restoration = restoration(goal, changes, claims, writesOldValues);
         boolean isMigration = Migrations.isWaiting(state, goal.to()) && !policy.writesUnread();
@@ -61,10 +68,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         }
         Observed.Compared found = restoration.route().isWhole() && !isMigration ? compare(goal) : null;
         Correction correction = goal.waiting().correction();
-        boolean releases = policy.isExclusive()
-                && changes.stream()
-                        .anyMatch(one ->
-                                one.isImportAt(state.id()) && one.lineage().isUndo());
+        boolean releases = restoration.releasesExclusive(state, goal, () -> changes);
         List<Edit> drift = found == null
                 ? List.of()
                 : found.correctable(correction).stream()
@@ -76,6 +80,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                         || policy.writesUnread()
                         || (found != null && !releases && !found.withholds(correction)));
 
+        var entries = new GoneEntries(state, reads);
         var options = new ChangePlanner.Options(
                 goal.waiting().whole() && !isMigration,
                 restoration.orders(),
@@ -89,15 +94,15 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                 || requireNonNull(found).returned().contains(path))
                         .toList(),
                 changes,
-                node -> cannotReturn(node, goal.to()));
+                node -> entries.keepsAway(node, goal.to(), Route.allSent(state)));
         Plan plan = write(
                 isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
                 claims,
                 options,
                 mayReplace);
-        Set<Path> gone = new GoneEntries(state, reads).in(plan, goal.to());
+        Set<Path> gone = entries.in(plan, goal.to());
         if (!gone.isEmpty()) {
-            Restoration whole = restoration.lacking(gone, goal.to());
+            Restoration whole = restoration.lacking(gone, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
                     whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())),
                     claims,
@@ -105,12 +110,22 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     mayReplace);
         }
         return plan.correcting(
-                state.sent().confirmed().isEmpty() ? List.of() : drift,
+                state.sent().confirmed().isEmpty() ? List.of() : found == null ? repaired(goal, plan) : drift,
                 // Drift may have been the cause of a refusal.
                 found == null
                         ? goal.known().hasRefused()
                         : found.correctable(correction).size()
                                 < found.differences().count());
+    }
+
+    /** What the repair of a late Set overwrites. */
+    private List<Edit> repaired(Goal goal, Plan plan) {
+        Observed.Compared found = state.sent().due().isEmpty() || plan.isWhole() || state.policy().writesUnread() ? null : compare(goal);
+        return found == null
+                ? List.of()
+                : found.edits().stream()
+                        .filter(edit -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, edit.path())))
+                        .toList();
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */
@@ -186,14 +201,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
 
     /** Whether a value that a service has overwritten stays away, since somebody has deleted its entry or chosen another case. */
     public boolean cannotReturn(Path node, TargetSnapshot intended) {
-        List<TargetSnapshot> sent = Route.allSent(state).stream()
-                .filter(one -> one.model().equals(intended.model()))
-                .toList();
-        return sent.stream()
-                        .anyMatch(one -> new GoneEntries(state, reads)
-                                .around(node, List.of(one))
-                                .isPresent())
-                || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
+        return new GoneEntries(state, reads).keepsAway(node, intended, Route.allSent(state));
     }
 
     /** The Sets that a plan is sent as. */

@@ -3,14 +3,20 @@ package dev.trimtab.southbound.plan;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.state.StateReport;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -39,7 +45,7 @@ final class GoneEntries {
     }
 
     /**
-     * The outermost of them. Where drift is corrected, a small entry that cannot be read counts as gone.
+     * The outermost of them. Where drift is corrected, a small configured entry that cannot be read counts as gone.
      *
      * @throws BackendRefusedException if the policy does not allow to write one of them again
      */
@@ -51,10 +57,14 @@ final class GoneEntries {
         }
         boolean mayRewrite = state.policy().correctsDrift() || !state.policy().readsBack();
         TargetSnapshot to = plan.to();
-        List<Path> written = plan.places().stream()
+        Stream<Path> changed = plan.places().stream()
                 .filter(place -> Nodes.at(to, place).stream()
-                        .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))))
-                .toList();
+                        .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))));
+        Stream<Path> returning = Stream.ofNullable(plan.services())
+                .flatMap(services -> services.restored().stream())
+                .map(node -> node.instance().path())
+                .filter(node -> around(node, plan.from()).isEmpty());
+        List<Path> written = Stream.concat(changed, returning).toList();
         List<Path> unseen = written.stream()
                 .flatMap(node -> sent(node, plan.from()).limit(1))
                 .distinct()
@@ -68,7 +78,7 @@ final class GoneEntries {
         List<Path> gone = ChangedPaths.outermost(
                 isUnread
                         ? unseen.stream()
-                                .filter(_ -> state.policy().correctsDrift())
+                                .filter(entry -> state.policy().correctsDrift() && !Nodes.at(configuration, entry).isEmpty())
                                 .toList()
                         : written.stream()
                                 .flatMap(node -> around(node, plan.from()).stream())
@@ -85,6 +95,27 @@ final class GoneEntries {
                     + " --adopt'");
         }
         return Set.copyOf(gone);
+    }
+
+    /** What it overwrites to write some entries again: their absence, and the order of their lists at the device. */
+    List<Node> overwrittenBy(Set<Path> entries, TargetSnapshot configuration) throws BackendUnavailableException {
+        List<Node> nodes = new ArrayList<>();
+        for (Path entry : entries) {
+            nodes.add(new Node(entry, Kind.ABSENT));
+            if (UserOrder.isEntry(PathResolver.logged(configuration.model(), entry)) && !Nodes.at(configuration, entry).isEmpty()) {
+                Path list = Nodes.list(entry);
+                reads.ofList(PathResolver.logged(configuration.model(), list), configuration)
+                        .ifPresent(present -> nodes.add(ChangedNodes.order(Nodes.with(configuration, present.tree()), list, entry)));
+            }
+        }
+        return nodes;
+    }
+
+    /** Whether a saved value stays away, since somebody has deleted its entry or chosen another case. */
+    boolean keepsAway(Path node, TargetSnapshot intended, List<TargetSnapshot> all) {
+        List<TargetSnapshot> sent = all.stream().filter(one -> one.model().equals(intended.model())).toList();
+        return sent.stream().anyMatch(one -> around(node, List.of(one)).isPresent())
+                || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
     }
 
     /** The outermost entry around a node that all of some configurations have, and that the device is known to lack. */

@@ -55,12 +55,10 @@ final class MergedOrder {
                 (isLost.test(entry) && fresh.isEmpty() && !all.isEmpty() ? all : fresh).add(entry);
                 continue;
             }
-            int wanted = earlier == null ? requireNonNull(present.get(entry)) : ahead(entry, earlier);
+            int wanted = earlier == null ? requireNonNull(present.get(entry)) : ahead(entry, earlier, ahead);
             // An entry has no position among others that return with this change.
-            if (earlier == null
-                    ? wanted < aheadOfReturned && present.containsKey(others.get(aheadOfReturned - 1))
-                    : wanted < ahead) {
-                throw noPosition(earlier == null ? requireNonNull(returnedLast) : entry, wanted);
+            if (earlier == null && wanted < aheadOfReturned && present.containsKey(others.get(aheadOfReturned - 1))) {
+                throw noPosition(requireNonNull(returnedLast), wanted);
             }
             if (earlier != null) {
                 returnedLast = entry;
@@ -78,8 +76,8 @@ final class MergedOrder {
     }
 
     /** Entries that others have added since come behind it where they can. */
-    private int ahead(NodeKey entry, Position earlier) throws BackendRefusedException {
-        int ahead = 0;
+    private int ahead(NodeKey entry, Position earlier, int atLeast) throws BackendRefusedException {
+ int ahead = atLeast;
         for (int i = 0; i < earlier.others().size(); i++) {
             Integer rank = ranks.get(earlier.others().get(i));
             if (rank != null && i < earlier.index()) {
@@ -95,6 +93,6 @@ final class MergedOrder {
         return new BackendRefusedException(
                 entry + " cannot return to its position: an entry would end on the other side of "
                         + others.get(other)
-                        + ", which only the device has. Move that entry on the device, or add the returning one there by hand");
+                        + ", which only the device has. Undo this change, move that entry on the device, or add the returning one there by hand");
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.plan;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Finds what one change overwrites at a device, where that is not what the configuration had. */
 record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState state, DeviceReads reads) {
@@ -239,28 +241,40 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         Predicate<Instance> note = at -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST && isRendered.test(at.path());
-            if (Nodes.isValue(at.schema())
-                    && !isMerged
-                    && !hashed().isPassword(at)
-                    && shown.read(at.id())
-                            .filter(node -> !Nodes.isDefault(at.schema(), node))
-                            .isPresent()
-                    && sent.stream()
-                            .noneMatch(one ->
-                                    one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at))) {
+            boolean isOurs = sent.stream().anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));
+            if (isOurs || isMerged || !Nodes.isValue(at.schema())) {
+                return true;
+            }
+            NormalizedNode value = shown.read(at.id()).orElse(null);
+            if (hashed().isPassword(at)) {
+                if (value != null && !state.memory().knows(DeviceMemory.Kind.HASHED, at.path(), JsonWriter.text(at.schema(), value))) {
+                    nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
+                }
+            } else if (value == null ? isLost(at, present, sent) : !Nodes.isDefault(at.schema(), value)) {
                 ChangedNodes.describe(shown, at, at.path(), nodes);
             }
             return true;
         };
+        var gone = new GoneEntries(state, reads);
         changed.walk(at -> {
             List<Path> displaced = changed.after().read(at.id()).stream()
                     .flatMap(_ -> Nodes.otherCases(intended.model(), at).stream())
                     .map(Instance::path)
                     .toList();
             new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false).walk(note);
+            if (state.policy().readsBack() && changed.after().read(at.id()).isPresent() && Route.haveModel(sent, intended)) {
+                gone.around(at.path(), sent).ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT)));
+            }
             return note.test(at);
         });
         return nodes.values().stream();
+    }
+
+    /** Whether the device would show a value that all of some configurations have, if it had that. */
+    private boolean isLost(Instance at, PresentTree present, List<TargetSnapshot> sent) {
+        return state.policy().readsBack()
+                && !isUnknown(at, present, sent)
+                && sent.stream().allMatch(one -> one.read(at.id()).filter(node -> !Nodes.isDefault(at.schema(), node)).isPresent());
     }
 
     /** The configured passwords that the device shows neither as they were sent, nor as it did afterwards. They must not be stored. */

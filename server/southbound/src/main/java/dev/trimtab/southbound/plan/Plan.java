@@ -4,14 +4,12 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.records.DeliveryState;
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,22 +66,23 @@ public record Plan(
                 || from().stream().anyMatch(one -> Nodes.at(one, entry).isEmpty());
     }
 
-    /** Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. */
-    public boolean releasesExclusive(DeliveryState state, Supplier<List<LoggedChange>> changes) {
-        return state.policy().isExclusive()
-                && !restoration.released().isEmpty()
-                && changes.get().stream()
-                        .anyMatch(one -> one.lineage().isUndo()
-                                && (one.isImportAt(state.id())
-                                        || one.lineage().undone().equals(Revision.NONE)));
-    }
+    
 
     /** The values and deletions of others that it overwrites. */
     public List<Node> conflicts() {
         return restoration.savings().stream().flatMap(this::conflicts).toList();
     }
 
-    /** The same for one of its changes. */
+    /** The ordered lists in which it moves entries that somebody has moved at the device. */
+    public Stream<Path> reordered() {
+        return restoration.savings().stream()
+                .flatMap(saving -> Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()))
+                .filter(node -> node.kind() == Kind.ORDER)
+                .filter(node -> UserOrder.isOther(Nodes.at(to(), node.path()), node.text().lines().toList()))
+                .map(Node::path);
+    }
+
+    /** As {@link #conflicts()}, for one of its changes. */
     public Stream<Node> conflicts(Replay.Saving saving) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
         Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream())

@@ -48,6 +48,9 @@ public final class PriorState {
     private final Map<NodeKey, Saved> values;
     private final Set<Path> unwanted = new LinkedHashSet<>();
 
+    /** The values that are back on the device, and that a late Set may overwrite again. They stay stored for its repair. */
+    private final Map<NodeKey, Saved> threatened = new LinkedHashMap<>();
+
     /** Brings the values up to the change at some places. It reads the device, and stores nothing. */
     PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device, PriorPositions positions)
             throws BackendRefusedException, BackendUnavailableException {
@@ -56,8 +59,10 @@ public final class PriorState {
         this.intended = intended;
         this.positions = positions;
         this.values = new LinkedHashMap<>(basis.prior().read());
-        forget(Maps.filterEntries(
-                values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
+        Map<NodeKey, Saved> returned = Maps.filterEntries(
+                values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue()));
+        threatened.putAll(Maps.filterEntries(returned, one -> !covers(intended, one.getKey(), one.getValue()) && basis.late().stream().anyMatch(late -> covers(late, one.getKey(), one.getValue()))));
+        forget(returned);
         var owned = new OwnedListChanges(basis, intended, values, positions);
         owned.find(places, device);
         unwanted.addAll(owned.unwanted);
@@ -68,7 +73,9 @@ public final class PriorState {
 
     public void store(PriorValues prior) throws BackendRefusedException, BackendUnavailableException {
         positions.write();
-        prior.write(values);
+        Map<NodeKey, Saved> all = new LinkedHashMap<>(values);
+        threatened.forEach(all::putIfAbsent);
+        prior.write(all);
     }
 
     /** The saved nodes that a change of a dry run would bring back. */

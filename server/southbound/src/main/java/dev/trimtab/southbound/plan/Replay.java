@@ -1,18 +1,23 @@
 package dev.trimtab.southbound.plan;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -113,7 +118,8 @@ public final class Replay {
                         .filter(node -> node.kind() == Kind.ABSENT)
                         .<Edit>map(node -> new Edit.Delete(node.path(), ""))
                         .toList());
-        restores.values().removeIf(node -> givesWay(node, afterwards));
+        var gone = new GoneEntries(state, reads);
+restores.values().removeIf(node -> givesWay(node, afterwards, gone));
     }
 
     /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
@@ -137,14 +143,28 @@ public final class Replay {
                         && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
     }
 
-    /** Whether a node does not return, since the configuration or somebody at the device has another case of its choice by now. */
-    private boolean givesWay(Node node, TargetSnapshot afterwards) {
+    /** Whether a node does not return, since its entry is gone, or another case of its choice or another value has taken its place. */
+    private boolean givesWay(Node node, TargetSnapshot afterwards, GoneEntries gone) {
         Instance at = PathResolver.logged(intended.model(), node.path());
-        return node.kind() != Kind.ABSENT
-                && intended.read(at.id()).isEmpty()
+        List<TargetSnapshot> sent = Stream.concat(from.stream(), state.sent().unconfirmed().stream()).toList();
+        return node.kind() != Kind.ABSENT && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other -> afterwards.read(other.id()).isPresent())
-                        || reads.showsOtherCase(at, intended, from));
+                        || reads.showsOtherCase(at, intended, sent)
+|| (!route.isWhole() && Route.haveModel(from, intended) && gone.around(node.path(), from).isPresent())
+                        || isSetAgain(node, at, sent));
+    }
+
+    /** Whether somebody has given a new value to a node that the undone change had displaced. */
+    private boolean isSetAgain(Node displaced, Instance at, List<TargetSnapshot> sent) {
+        return displaced.kind() == Kind.VALUE
+                && !displaced.path().equals(displaced.cause())
+                && reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
+                        .map(present -> Nodes.with(intended, present.tree()))
+                        .filter(shown -> shown.read(at.id()).filter(value -> !Nodes.isDefault(at.schema(), value)).isPresent()
+                                && !Nodes.json(shown, at.path()).equals(Optional.of(displaced.text()))
+                                && sent.stream().noneMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at)))
+                        .isPresent();
     }
 
     /** A change that is undone before it is sent overwrites nothing. One that may have arrived keeps what was saved before its first try. */
@@ -286,9 +306,23 @@ public final class Replay {
                     ? new Node(
                             node.path(),
                             node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE,
-                            node.text(),
-                            node.cause())
-                    : node);
+                            node.text(), node.cause()) : node);
+            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
+        }
+    }
+
+    /** An undo that gives a list its earlier order overwrites the present one. */
+    private void saveOrders(LoggedChange undo, TargetSnapshot shown) {
+        Saving saving = requireNonNull(savings.get(undo.revision()));
+        List<Node> saved = saving.nodes().orElse(List.of());
+        List<Node> orders = restores.values().stream()
+                .filter(node -> node.kind() == Kind.ORDER
+                        && UserOrder.isOther(Nodes.at(shown, node.path()), node.text().lines().toList())
+                        && saved.stream().noneMatch(other -> other.path().equals(node.path())))
+                .map(node -> ChangedNodes.order(shown, node.path(), node.cause()))
+                .toList();
+        if (saving.isNew() && saving.nodes().isPresent() && !orders.isEmpty()) {
+            savings.put(undo.revision(), new Saving(undo, Optional.of(Stream.concat(saved.stream(), orders.stream()).toList()), saving.named(), true));
         }
     }
 
@@ -321,8 +355,9 @@ public final class Replay {
     /** A later change wins over a restore. Returns the restores that it ends. */
     private Map<Path, Node> cover(ChangedNodes changed) {
         Map<Path, Node> covered =
-                new LinkedHashMap<>(Maps.filterValues(restores, node -> changed.contains(node.cause())));
+                new LinkedHashMap<>(Maps.filterValues(restores, node -> changed.contains(node.cause()) || (node.kind() == Kind.VALUE && changed.contains(node.path()))));
         restores.keySet().removeAll(covered.keySet());
+        covered.replaceAll((path, node) -> changed.contains(node.cause()) ? node : new Node(path, node.kind(), node.text(), path));
         return covered;
     }
 
@@ -387,6 +422,25 @@ public final class Replay {
         });
     }
 
+    /** A leaf-list that returns keeps the values that services want in it by now. */
+    private Node withClaimedValues(Node node, Claims claims) {
+        Instance at = PathResolver.logged(intended.model(), node.path());
+        if (!isLeafList(node.path()) || node.kind() == Kind.UNKNOWN) {
+            return node;
+        }
+        String parent = NodeKey.of(node.path()).parent();
+        List<?> claimed = intended.read(at.id()).stream()
+                .flatMap(LeafListValues::values)
+                .filter(value -> claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null)
+                .toList();
+        if (claimed.isEmpty()) {
+            return node;
+        }
+        Stream<?> earlier = node.kind() == Kind.VALUE ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text())) : Stream.empty();
+        NormalizedNode all = LeafLists.node(at.schema(), Stream.concat(earlier, claimed.stream()).distinct().toList());
+        return new Node(node.path(), Kind.VALUE, JsonWriter.text(at.schema(), all), node.cause());
+    }
+
     /** Keeps a node from being deleted, since it is unknown what the device had there. */
     public void leaveAlone(Path node) {
         restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN));
@@ -401,6 +455,7 @@ public final class Replay {
     public Restoration result(Claims claims, boolean isWhole, boolean writesOldValues) {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
+.map(node -> withClaimedValues(node, claims))
                 .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN))
                 .toList();
         boolean isMoved = !wanted.isEmpty()

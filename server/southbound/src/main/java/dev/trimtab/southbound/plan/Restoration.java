@@ -9,8 +9,11 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,7 +104,7 @@ public record Restoration(
     }
 
     /** The same for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */
-    Restoration lacking(Set<Path> entries, TargetSnapshot configuration) {
+    Restoration lacking(Set<Path> entries, TargetSnapshot configuration, List<Node> overwritten) {
         List<Edit> deletes =
                 entries.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
         var whole = new Route(
@@ -123,11 +127,24 @@ public record Restoration(
             named.add(new Replay.Saving(
                     last.change(),
                     last.nodes(),
-                    Stream.concat(last.named().stream(), entries.stream().map(entry -> new Node(entry, Kind.ABSENT)))
+                    Stream.concat(last.named().stream(), overwritten.stream())
                             .toList(),
                     last.isNew()));
         }
         return new Restoration(whole, rest, released, unrestored, drifted, named, hasImport);
+    }
+
+    /**
+     * Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. A correction that
+     * a user has requested after all of the changes deletes it.
+     */
+    public boolean releasesExclusive(DeliveryState state, Goal goal, Supplier<List<LoggedChange>> changes) {
+        return state.policy().isExclusive()
+                && !released.isEmpty()
+                && !goal.waiting().isRequestLast()
+                && changes.get().stream()
+                        .anyMatch(one -> one.lineage().isUndo()
+                                && (one.isImportAt(state.id()) || one.lineage().undone().equals(Revision.NONE)));
     }
 
     /** The same for a backend that counts as having the start of the route. */

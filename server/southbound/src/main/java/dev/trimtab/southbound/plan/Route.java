@@ -9,7 +9,9 @@ import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.records.DeliveryState;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +69,12 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
                 .filter(path -> Nodes.at(to, path).isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /** The sent configurations as they were, with those of the late Sets that this route repairs. */
+    List<TargetSnapshot> sent(DeliveryState state) {
+        Set<Revision> repaired = from.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());
+        return distinct(state.sent().snapshots(), state.sent().late().stream().filter(late -> repaired.contains(late.revision())).toList());
     }
 
     static List<TargetSnapshot> allSent(DeliveryState state) {

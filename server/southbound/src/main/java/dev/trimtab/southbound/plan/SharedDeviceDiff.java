@@ -110,7 +110,8 @@ public final class SharedDeviceDiff {
         this.from = from;
         this.intended = leafLists.addTo(intended, places, hasFrom);
         this.unwritten =
-                withoutAttributed(hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())));
+                withoutAttributed(Nodes.edited(
+ hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())), leafLists.unread()));
         this.cleared = prior.unwanted();
         if (!hasFrom) {
             unwanted.addAll(unwanted(basis));

@@ -61,6 +61,7 @@ public final class SharedLeafLists {
     private final SetMultimap<Path, String> prior = HashMultimap.create();
     private final List<Node> keptDrift = new ArrayList<>();
     private final Set<Path> inPlace = new HashSet<>();
+    private final List<Edit> unread = new ArrayList<>();
 
     /**
      * @param from every configuration of which the device may have something
@@ -155,6 +156,11 @@ public final class SharedLeafLists {
         return Optional.of(isEmpty ? new Edit.Delete(at.path(), "") : new Edit.Put(at.path(), json, null));
     }
 
+    /** The edits that take the unchanged leaf-lists out of a change, where the values of others could not be read. */
+    List<Edit> unread() {
+        return unread;
+    }
+
     List<Node> keptDrift() {
         return keptDrift;
     }
@@ -178,6 +184,7 @@ public final class SharedLeafLists {
                                     + e.getMessage()
                                     + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
                 }
+                unread.add(new Edit.Delete(list.instance().path(), ""));
             }
             return Optional.empty();
         }

@@ -11,8 +11,10 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * All that the server knows of one backend at one moment. Plans, previews, read-backs and comparisons are functions of this and of
@@ -35,16 +37,30 @@ public record DeliveryState(
      * @param snapshots the confirmed one and those sent since, the oldest first
      * @param late those of the Sets that got no answer
      * @param due those of them that are to be repaired now
+     * @param lateDeletes the nodes that those Sets delete or replace
      */
     public record Sent(
             Optional<TargetSnapshot> confirmed,
             List<TargetSnapshot> snapshots,
             List<TargetSnapshot> late,
-            List<TargetSnapshot> due) {
+            List<TargetSnapshot> due, List<Path> lateDeletes) {
+        public List<TargetSnapshot> unconfirmed() {
+            return snapshots.stream().filter(one -> confirmed.filter(last -> last.revision().equals(one.revision())).isEmpty()).toList();
+        }
+
         /** Whether the backend may have got a revision, alone or within a later one. */
         public boolean mayHave(Revision revision) {
             return !snapshots.isEmpty() && snapshots.getLast().revision().compareTo(revision) >= 0;
         }
+    }
+
+    /** The same with only some of the late Sets. */
+    public DeliveryState keepingLate(Predicate<TargetSnapshot> isKept) {
+        List<TargetSnapshot> late = sent.late().stream().filter(isKept).toList();
+        Set<Revision> revisions = late.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());
+        List<TargetSnapshot> due = sent.due().stream().filter(one -> revisions.contains(one.revision())).toList();
+        var fewer = new Sent(sent.confirmed(), sent.snapshots(), late, due, sent.lateDeletes());
+        return new DeliveryState(id, policy, fewer, history, records, claims, environment);
     }
 
     public DeviceMemory memory() {

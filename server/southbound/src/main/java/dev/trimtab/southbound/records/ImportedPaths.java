@@ -52,7 +52,7 @@ public final class ImportedPaths {
     /** Forgets the imports that some changes undo. */
     public void release(List<LoggedChange> changes) {
         update(all -> all.filter(one ->
-                changes.stream().noneMatch(change -> change.lineage().undone().value() == one.revision())));
+                changes.stream().noneMatch(change -> one.revision() > 0 && change.lineage().undone().value() == one.revision())));
     }
 
     private void update(UnaryOperator<Stream<Import>> change) {

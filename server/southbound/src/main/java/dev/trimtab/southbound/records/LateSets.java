@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.records;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.BackendChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The Sets that got no answer. The backend may still apply one, also after a later Set. So once its deadline has passed a second time,
- * everything in which it differs from the configuration is sent again. Thread-safe.
+ * and the backend shows a part of it, everything in which it differs from the configuration is sent again. Thread-safe.
  */
 public final class LateSets {
     private static final int COUNT_MAX = 100;
@@ -26,7 +28,7 @@ public final class LateSets {
     private final Duration grace;
     private final NavigableMap<Revision, Late> sets = new TreeMap<>();
 
-    private record Late(TargetSnapshot sent, Instant due, boolean isRepaired) {}
+    private record Late(TargetSnapshot sent, List<Path> deletes, Instant due, boolean isRepaired) {}
 
     /** @param grace how long a Set may still arrive after it has failed */
     public LateSets(InstantSource clock, Duration grace) {
@@ -34,8 +36,9 @@ public final class LateSets {
         this.grace = grace;
     }
 
-    public synchronized void add(TargetSnapshot sent) {
-        sets.put(sent.revision(), new Late(sent, clock.instant().plus(grace), false));
+    public synchronized void add(TargetSnapshot sent, BackendChange change) {
+        List<Path> deletes = Stream.concat(Stream.ofNullable(sets.get(sent.revision())).flatMap(earlier -> earlier.deletes().stream()), change.removals()).distinct().toList();
+        sets.put(sent.revision(), new Late(sent, deletes, clock.instant().plus(grace), false));
         if (sets.size() > COUNT_MAX) {
             sets.pollFirstEntry();
         }
@@ -48,6 +51,11 @@ public final class LateSets {
         return sets.values().stream().map(Late::sent).toList();
     }
 
+    /** The nodes that they delete or replace. */
+    synchronized List<Path> deletes() {
+        return sets.values().stream().flatMap(late -> late.deletes().stream()).toList();
+    }
+
     /** The Sets that are due for repair. */
     public synchronized List<TargetSnapshot> due(Instant now) {
         return open().filter(late -> !late.due().isAfter(now)).map(Late::sent).toList();
@@ -55,12 +63,12 @@ public final class LateSets {
 
     /** The backend has confirmed a change that repairs all that were due at {@code planned}. */
     public synchronized void repaired(Instant planned) {
-        sets.replaceAll((_, late) -> late.due().isAfter(planned) ? late : new Late(late.sent(), late.due(), true));
+        sets.replaceAll((_, late) -> late.due().isAfter(planned) ? late : new Late(late.sent(), late.deletes(), late.due(), true));
     }
 
     /** Takes nodes out that the server has given up, so that no repair deletes them. */
     public synchronized void alter(UnaryOperator<TargetSnapshot> change) {
-        sets.replaceAll((_, late) -> new Late(change.apply(late.sent()), late.due(), late.isRepaired()));
+        sets.replaceAll((_, late) -> new Late(change.apply(late.sent()), late.deletes(), late.due(), late.isRepaired()));
     }
 
     /** Whether one may still overwrite something of this revision. */

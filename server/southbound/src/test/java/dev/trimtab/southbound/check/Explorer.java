@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 
 /** Tries every sequence of steps at one shape up to a length, the shortest first. Equal states are merged. */
 final class Explorer {
+    private static final int FINDINGS_MAX = 40;
+
     private final Shape shape;
     private final Setting setting;
 
-    /** The shortest sequence for each broken rule. A sequence ends where it breaks one. */
+    /** The first sequence for each broken rule and its kinds of steps. A sequence ends where it breaks one. */
     final Map<String, String> findings = new TreeMap<>();
 
     private final Map<String, Told.State> states = new HashMap<>();
@@ -94,11 +96,12 @@ final class Explorer {
             return next(from, step);
         } catch (RuntimeException e) {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
-            findings.putIfAbsent(
-                    rule,
-                    Stream.concat(from.steps().stream(), Stream.of(step))
-                            .map(Step::toString)
-                            .collect(Collectors.joining(", ")));
+            List<Step> steps = Stream.concat(from.steps().stream(), Stream.of(step)).toList();
+            if (findings.size() < FINDINGS_MAX) {
+                findings.putIfAbsent(
+                        rule + steps.stream().map(Step::kind).sorted().toList(),
+                        steps.stream().map(Step::toString).collect(Collectors.joining(", ")));
+            }
             return Optional.empty();
         }
     }

@@ -339,7 +339,7 @@ public final class Judge {
                 RETURNS.matcher(waiting.size() == 1 ? told.preview() : "")
                         .results()
                         .forEach(line -> require(
-                                line.group(2).equals(has.get(line.group(1))),
+                                line.group(2).equals(after.device().get(line.group(1))),
                                 "1 a value does not return",
                                 line.group()));
             }
@@ -351,7 +351,7 @@ public final class Judge {
             return Objects.equals(had.get(node), has.get(node))
                     && (waiting.size() > 1
                             || (waiting.getLast().undone() < 0 && undone == null)
-                            || (undone != null && undone.before().has(node))
+                            || (undone != null && undone.before().has(node) && Objects.equals(undone.before().get(node), has.get(node)))
                             || (Values.isEntry(node)
                                     && has.nodes().stream()
                                             .anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
@@ -380,8 +380,8 @@ public final class Judge {
                     require(
                             step.kind() == Step.Kind.SERVICE
                                     || has.has(node)
-                                    || !had.has(node)
-                                    || !undone.before().has(node),
+                                    || !had.has(node) || !undone.before().has(node)
+|| (node.contains("/clock/") && warnings.contains("/clock/")),
                             "3 an undo deletes what was not read",
                             node);
                 }

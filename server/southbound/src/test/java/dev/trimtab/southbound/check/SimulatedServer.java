@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import com.google.common.collect.ImmutableSet;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
@@ -76,6 +77,8 @@ final class SimulatedServer implements BackendHistory {
     private String refusal = "";
     private boolean isHeld;
     private boolean isLateSetDue;
+    private boolean isRequestLast;
+    private Set<Path> lateDeletes = Set.of();
 
     /** The correction that waits for the device. */
     private Step.@Nullable Kind correction;
@@ -117,6 +120,8 @@ final class SimulatedServer implements BackendHistory {
         this.refusal = other.refusal;
         this.isHeld = other.isHeld;
         this.isLateSetDue = other.isLateSetDue;
+this.isRequestLast = other.isRequestLast;
+this.lateDeletes = other.lateDeletes;
         this.correction = other.correction;
         this.device = other.device;
         this.records = new BackendRecords(store, ID);
@@ -136,7 +141,7 @@ final class SimulatedServer implements BackendHistory {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + (known.applied() == null)
+        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + isRequestLast + lateDeletes + (known.applied() == null)
                 + known.isBehindBacklog() + store.key() + records.imports().paths()
                 + late.values().stream().map(Configurations::values).toList()
                 + log.get(confirmed).key() + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
@@ -211,6 +216,7 @@ final class SimulatedServer implements BackendHistory {
 
     private void add(Version next) {
         log.add(next);
+isRequestLast = false;
         correction = refusal.isEmpty() || correction == Step.Kind.TIMER ? correction : null;
     }
 
@@ -272,6 +278,7 @@ final class SimulatedServer implements BackendHistory {
                 .collect(Collectors.joining("\n"));
         isHeld = false;
         correction = kind;
+isRequestLast = true;
         deliver();
         return Optional.of(told(preview, false));
     }
@@ -287,8 +294,10 @@ final class SimulatedServer implements BackendHistory {
 
     private Told restart() {
         late.clear();
-        isLateSetDue = false;
-        correction = null;
+lateDeletes = Set.of();
+isLateSetDue = false;
+correction = null;
+isRequestLast = false;
         TargetSnapshot given = log.get(confirmed).snapshot();
         boolean isSame = sent.size() == 1
                 && planner().observe(given, false, null) instanceof Observed.Compared found
@@ -369,7 +378,7 @@ final class SimulatedServer implements BackendHistory {
                 false,
                 correction != null,
                 correction == null || correction == Step.Kind.TIMER ? null : USER,
-                correction == Step.Kind.FORCE);
+                correction == Step.Kind.FORCE, isRequestLast);
         var goal = new Goal(
                 now(),
                 waiting,
@@ -385,7 +394,7 @@ final class SimulatedServer implements BackendHistory {
             if (plan.services() != null) {
                 plan.services().store(records.prior());
             }
-            confirm(plan, changes, plan.change().isEmpty() ? Evidence.of(plan) : send(plan));
+            confirm(goal, plan, changes, plan.change().isEmpty() ? Evidence.of(plan) : send(plan));
         } catch (BackendRefusedException e) {
             if (isNew) {
                 sent.remove(transactions());
@@ -405,6 +414,9 @@ final class SimulatedServer implements BackendHistory {
         sent.add(transactions());
         var readBack = new ReadBack(state(), plan.reads());
         ReadBack.Before before = readBack.before(plan);
+        if (fault == Step.Kind.LOST_ANSWER) {
+            lateDeletes = Stream.concat(lateDeletes.stream(), plan.change().removals()).collect(ImmutableSet.toImmutableSet());
+        }
         device.set(plan.change());
         try {
             return readBack.after(plan, before);
@@ -413,20 +425,20 @@ final class SimulatedServer implements BackendHistory {
         }
     }
 
-    private void confirm(Plan plan, List<LoggedChange> changes, Evidence evidence) {
+    private void confirm(Goal goal, Plan plan, List<LoggedChange> changes, Evidence evidence) {
         evidence.note(plan, state(), () -> changes);
-        isHeld = plan.releasesExclusive(state(), () -> changes);
+        isHeld = plan.restoration().releasesExclusive(state(), goal, () -> changes);
         late.replaceAll((_, one) -> plan.restoration().withoutReleased(one));
-        if (isLateSetDue) {
-            late.clear();
-        }
+        if (isLateSetDue) { late.clear();
+lateDeletes = Set.of(); }
         isLateSetDue = false;
         confirmed = transactions();
         sent.clear();
         sent.add(confirmed);
         known = Known.confirmed(now());
         correction = null;
-        refusal = "";
+isRequestLast = false;
+refusal = "";
         status = evidence.status().word();
         message += evidence.remark();
         audit += plan.corrected().stream().map(edit -> edit.path() + " ").collect(Collectors.joining());
@@ -446,7 +458,7 @@ final class SimulatedServer implements BackendHistory {
                 Optional.of(log.get(confirmed).snapshot()),
                 sent.stream().map(revision -> log.get(revision).snapshot()).toList(),
                 unanswered,
-                isLateSetDue ? unanswered : List.of());
+                isLateSetDue ? unanswered : List.of(), List.copyOf(lateDeletes));
         return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
     }
 

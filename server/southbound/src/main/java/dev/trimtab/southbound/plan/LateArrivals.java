@@ -1,0 +1,73 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.DeviceMemory;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * Finds out which of the Sets without an answer have reached a device after a later one. Only those are repaired: any other difference
+ * is drift, and may be a colleague's edit.
+ */
+record LateArrivals(DeliveryState state, DeviceReads reads) {
+    /** The state without the late Sets of which the device shows nothing. One that cannot be ruled out stays. */
+    DeliveryState withoutUnseen() {
+        TargetSnapshot confirmed = state.sent().confirmed().orElse(null);
+        return confirmed == null || state.sent().late().isEmpty() || state.policy().writesUnread()
+                ? state
+                : state.keepingLate(late -> !late.model().equals(confirmed.model()) || mayShow(late, confirmed));
+    }
+
+    /** A Set is atomic, so one of its values is evidence for all of them. */
+    private boolean mayShow(TargetSnapshot late, TargetSnapshot confirmed) {
+        List<Path> places = Difference.paths(confirmed, late);
+        if (places.isEmpty()) {
+            return false;
+        }
+        PresentTree present = reads.optional(() -> reads.at(places, confirmed)).filter(reads::isUnderstood).orElse(null);
+        if (present == null) {
+            return true;
+        }
+        TargetSnapshot shown = Nodes.with(confirmed, present.tree());
+        var found = new AtomicBoolean(places.stream().anyMatch(place -> place.hasWildcard() || hasItsOrder(place, late, confirmed, shown)));
+        new ChangedNodes(confirmed, late, places, _ -> false).walk(at -> {
+            if (mayShow(at, late, present, shown)) {
+                found.set(true);
+            }
+            return !found.get() && late.read(at.id()).isPresent();
+        });
+        return found.get();
+    }
+
+    private boolean mayShow(Instance at, TargetSnapshot late, PresentTree present, TargetSnapshot shown) {
+        Path path = at.path();
+        NormalizedNode sent = late.read(at.id()).orElse(null);
+        boolean isShown = shown.read(at.id()).isPresent();
+        if (sent == null) {
+            return !isShown && state.sent().lateDeletes().stream().anyMatch(deleted -> Nodes.overlap(deleted, path));
+        }
+        if (!Nodes.isValue(at.schema())) {
+            return sent.equals(shown.read(at.id()).orElse(null)) || (isShown && Nodes.leaves(sent) <= at.schema().keys().size());
+        }
+        if (reads.hashed(state.policy()).contains(at)) {
+            return !isShown || !state.memory().knows(DeviceMemory.Kind.HASHED, path, present.json(late.model(), path).orElse(null));
+        }
+        return isShown
+                ? ChangedNodes.agree(late, shown, at)
+                : Nodes.isDefault(at.schema(), sent) || state.memory().hides(path) || present.isUnreadable(path);
+    }
+
+    private static boolean hasItsOrder(Path place, TargetSnapshot late, TargetSnapshot confirmed, TargetSnapshot shown) {
+        return Nodes.instance(late.model(), place).filter(UserOrder::isList).isPresent()
+                && UserOrder.isOther(Nodes.at(shown, place), ChangedNodes.order(confirmed, place, place).text().lines().toList());
+    }
+}
