@@ -17,6 +17,7 @@ import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         List<BackendController> chosen = chosen(target, request, holds);
         if (!request.mayDeleteMost()
                 && chosen.stream()
-                        .filter(one -> one.connection().exclusive() && one.isDevice())
+                        .filter(one -> ManagementPolicy.of(one.connection()).isExclusive() && one.isDevice())
                         .anyMatch(one ->
                                 one.correctionPlan(visible.view().snapshot()).deletesMost())) {
             throw new Failure.FailedPrecondition(Observed.Compared.tooManyDeletes(target)).asException();

@@ -32,6 +32,7 @@ import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.ImportRemarks;
+import dev.trimtab.southbound.records.ManagementPolicy;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
 /** Makes what a backend has the configuration: by an import, or by adopting its drift. Thread-safe. */
 public record BackendImports(Backends backends, ReadService reads, TransactionService transactions) {
     private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final int COMPARISONS_MAX = 5;
 
     /**
      * A change that the caller commits as any other.
@@ -69,7 +71,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         if (backends.isObserved(target)) {
             return wholeAdoption(principal, target, takesReset);
         }
-        List<Checked> all = backends.drift(target);
+        List<Checked> all = driftAtRest(target);
         Checked source = all.stream()
                 .max(Comparator.comparing((Checked one) -> one.drift()
                                 .filter(found -> !found.edits().isEmpty())
@@ -109,6 +111,25 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                                         visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
+    }
+
+    /** An automatic correction that overlaps with the comparison may have removed the drift that it has found. */
+    private List<Checked> driftAtRest(TargetId target) {
+        for (int i = 0; i < COMPARISONS_MAX; i++) {
+            List<Long> before = correctingRounds(target);
+            List<Checked> all = backends.drift(target);
+            if (all.stream().allMatch(one -> one.count() == 0) || (!before.contains(-1L) && before.equals(correctingRounds(target)))) {
+                return all;
+            }
+        }
+        throw new Failure.Unavailable("what the backend has, since it is being corrected", RETRY).asException();
+    }
+
+    private List<Long> correctingRounds(TargetId target) {
+        return backends.of(target).stream()
+                .filter(one -> one.isDevice() && ManagementPolicy.of(one.connection()).correctsDrift() && !one.hold().isOn())
+                .map(one -> one.report().rounds())
+                .toList();
     }
 
     /**

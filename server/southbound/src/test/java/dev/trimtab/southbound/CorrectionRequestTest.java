@@ -10,6 +10,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.BackendCorrections.Access;
@@ -135,5 +136,25 @@ class CorrectionRequestTest {
         correct(BY_NAME);
         await().until(() -> router.drift().isEmpty());
         assertThat(router.device().configuration()).containsOnlyOnce("enabled");
+    }
+
+    @Test
+    void adoptionTakesNoDriftThatACorrectionHasJustRemoved() {
+        try (var correcting = new ConfiguredRouter("correct")) {
+            correcting.importAll();
+            assertThat(correcting.drift()).isEmpty();
+            FakeBackend device = correcting.device();
+            device.configure(PORT + "/mtu", "1400");
+            device.duringNextRead.set(() -> {
+                correcting.service().corrections().correct(TestServer.ADMIN, ROUTER, BY_NAME);
+                await().until(() -> device.at(PORT + "/mtu").equals("1500"));
+            });
+
+            await().ignoreException(FailureException.class)
+                    .until(() -> {
+                        assertThat(correcting.service().imports().adoption(TestServer.ADMIN, ROUTER, true).operations()).isEmpty();
+                        return true;
+                    });
+        }
     }
 }

@@ -2,9 +2,9 @@ package dev.trimtab.southbound.apply;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.DeliveryState;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -133,7 +134,7 @@ public record Evidence(
     public void note(Plan plan, DeliveryState state, Supplier<List<LoggedChange>> changes) {
         if (plan.restoration().hasImport()) {
             state.records().imports().release(changes.get());
-            forgetHashes(plan.restoration().released(), state.memory());
+            forgetHashes(plan, state.memory());
         }
         if (!state.policy().isExclusive()) {
             state.records()
@@ -147,10 +148,11 @@ public record Evidence(
     }
 
     /** Where an import or its undo has changed the configuration, a known hash is that of another value. */
-    private static void forgetHashes(List<Edit> unwritten, DeviceMemory memory) {
-        List<DeviceMemory.Fact> outdated = unwritten.stream()
+    private static void forgetHashes(Plan plan, DeviceMemory memory) {
+Set<Path> readBack = plan.change().isEmpty() ? Set.of() : Set.copyOf(plan.places());
+List<DeviceMemory.Fact> outdated = plan.restoration().released().stream()
                 .flatMap(edit -> memory.within(edit.path()).stream())
-                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED && !fact.digest().isEmpty())
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED && !fact.digest().isEmpty() && !ChangedPaths.isWithin(fact.path(), readBack))
                 .toList();
         memory.replace(outdated, List.of());
     }

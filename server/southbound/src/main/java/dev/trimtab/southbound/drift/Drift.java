@@ -134,14 +134,23 @@ public record Drift(
                         + " that you may read. An import takes hashes too";
     }
 
+    /**
+     * Whether a difference at a held backend counts. A node that has been changed since is settled if it has our newest value.
+     *
+     * @param isNewer whether the configuration was committed after the restore that holds the backend, which settles any changed node
+     */
+    public static boolean keepsHold(Edit edit, TargetSnapshot now, boolean isNewer) {
+        return isAsGiven(edit, now) || !(isNewer || configured(edit, now).equals(Optional.ofNullable(edit.before())));
+    }
+
     /** The value of a difference's node in a configuration. */
-    static Optional<String> configured(Edit edit, TargetSnapshot now) {
+    private static Optional<String> configured(Edit edit, TargetSnapshot now) {
         Instance at = PathResolver.resolve(now.model(), edit.path());
         return now.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
     }
 
     /** Whether the configuration still has what the backend was compared with. */
-    static boolean isAsGiven(Edit edit, TargetSnapshot now) {
+    private static boolean isAsGiven(Edit edit, TargetSnapshot now) {
         Optional<String> configured = configured(edit, now);
         return edit instanceof Edit.Put put
                 ? configured.equals(Optional.of(put.json()))

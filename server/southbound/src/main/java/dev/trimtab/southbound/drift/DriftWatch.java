@@ -336,7 +336,7 @@ public final class DriftWatch implements Controller {
         return switch (observed) {
             case Observed.Compared compared -> {
                 coverage = lastComparison.coverage(
-                        given, compared, context.connection().exclusive());
+                        given, compared, context.policy().isExclusive());
                 Drift drift = show(compared, doubts, _ -> true);
                 boolean mayRepairItself = policy == Policy.CORRECT
                         && !drift.unfit().isEmpty()
@@ -408,7 +408,7 @@ public final class DriftWatch implements Controller {
         context.sent()
                 .confirmed()
                 .ifPresent(given -> coverage =
-                        Coverage.of(given, found, context.connection().exclusive()));
+                        Coverage.of(given, found, context.policy().isExclusive()));
     }
 
     /** Writes the drift that a round has overwritten to the audit log. */
@@ -480,10 +480,8 @@ public final class DriftWatch implements Controller {
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
             case Observed.Compared compared -> {
-                // A node that has been changed since the restore is settled, and so is one that has our newest value.
-                Predicate<Edit> counts = edit -> Drift.isAsGiven(edit, now)
-                        || !(hold.isNewer(now)
-                                || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before())));
+                
+                Predicate<Edit> counts = edit -> Drift.keepsHold(edit, now, hold.isNewer(now));
                 int differences =
                         show(compared, context.report().doubts(), counts).count();
                 List<Path> deletions = unsent.isEmpty()

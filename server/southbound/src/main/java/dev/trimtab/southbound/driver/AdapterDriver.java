@@ -236,7 +236,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 goal,
                 context.state(goal.now()),
                 !context.policy().correctsDrift() && context.connection().adapter() == null);
-        Plan plan = context.connection().exclusive()
+        Plan plan = context.policy().isExclusive()
                 ? exclusive(goal, route)
                 : new ChangePlanner(context.state(goal.now()), term)
                         .shared(

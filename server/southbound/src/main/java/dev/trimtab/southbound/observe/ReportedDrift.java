@@ -42,7 +42,7 @@ public final class ReportedDrift {
                 (fits(given, at, found) ? edits : unfit).add(new Edit.Delete(at.path(), found));
             }
         }
-        edits.removeIf(context::isEnvironment);
+        edits.removeIf(context.state()::isEnvironment);
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
         return new Observed.Compared(
                 edits,

@@ -25,7 +25,9 @@ import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -110,7 +112,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     mayReplace);
         }
         return plan.correcting(
-                state.sent().confirmed().isEmpty() ? List.of() : found == null ? repaired(goal, plan) : drift,
+                state.sent().confirmed().isEmpty() ? List.of() : withRepairs(drift, goal, plan),
                 // Drift may have been the cause of a refusal.
                 found == null
                         ? goal.known().hasRefused()
@@ -118,14 +120,26 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                 < found.differences().count());
     }
 
-    /** What the repair of a late Set overwrites. */
-    private List<Edit> repaired(Goal goal, Plan plan) {
-        Observed.Compared found = state.sent().due().isEmpty() || plan.isWhole() || state.policy().writesUnread() ? null : compare(goal);
-        return found == null
-                ? List.of()
-                : found.edits().stream()
-                        .filter(edit -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, edit.path())))
-                        .toList();
+    /** Adds what the repair of a late Set overwrites. A secret that it deletes cannot be told from a colleague's. */
+    private List<Edit> withRepairs(List<Edit> drift, Goal goal, Plan plan) {
+        if (goal.followsSteps() || state.sent().late().isEmpty() || state.policy().writesUnread()) {
+            return drift;
+        }
+        Map<Path, Edit> all = new LinkedHashMap<>();
+        drift.forEach(edit -> all.put(edit.path(), edit));
+        Observed.Compared found = state.sent().due().isEmpty() || plan.isWhole() ? null : compare(goal);
+        Stream.ofNullable(found)
+                .flatMap(one -> one.edits().stream())
+                .filter(edit -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, edit.path())))
+                .forEach(edit -> all.putIfAbsent(edit.path(), edit));
+        List<Path> secrets = plan.removed().stream()
+                .filter(path -> Nodes.instance(goal.to().model(), path).filter(reads.hashed(state.policy())::contains).isPresent()
+                        && state.sent().snapshots().stream().allMatch(one -> Nodes.at(one, path).isEmpty()))
+                .toList();
+        reads.optional(() -> reads.at(secrets, goal.to()))
+                .ifPresent(present -> secrets.forEach(path -> present.json(goal.to().model(), path)
+                        .ifPresent(json -> all.putIfAbsent(path, new Edit.Delete(path, json)))));
+        return List.copyOf(all.values());
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */

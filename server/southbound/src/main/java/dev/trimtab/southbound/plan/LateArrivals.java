@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.model.Path;
@@ -10,7 +11,9 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.PriorValues.Saved;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -55,6 +58,9 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
         if (sent == null) {
             return !isShown && state.sent().lateDeletes().stream().anyMatch(deleted -> Nodes.overlap(deleted, path));
         }
+        if (isOfDevice(path, present, late)) {
+            return false;
+        }
         if (!Nodes.isValue(at.schema())) {
             return sent.equals(shown.read(at.id()).orElse(null)) || (isShown && Nodes.leaves(sent) <= at.schema().keys().size());
         }
@@ -64,6 +70,12 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
         return isShown
                 ? ChangedNodes.agree(late, shown, at)
                 : Nodes.isDefault(at.schema(), sent) || state.memory().hides(path) || present.isUnreadable(path);
+    }
+
+    /** Whether the device had a node like this before a service came, and has got it back. */
+    private boolean isOfDevice(Path node, PresentTree present, TargetSnapshot late) {
+        Saved saved = state.records().prior().read().get(NodeKey.of(node));
+        return saved != null && (saved.json().isEmpty() || present.json(late.model(), node).equals(Optional.of(saved.json())));
     }
 
     private static boolean hasItsOrder(Path place, TargetSnapshot late, TargetSnapshot confirmed, TargetSnapshot shown) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -255,6 +256,9 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             }
             return true;
         };
+        Set<Path> lists = changed.places().stream()
+                .filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         var gone = new GoneEntries(state, reads);
         changed.walk(at -> {
             List<Path> displaced = changed.after().read(at.id()).stream()
@@ -265,9 +269,15 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
             if (state.policy().readsBack() && changed.after().read(at.id()).isPresent() && Route.haveModel(sent, intended)) {
                 gone.around(at.path(), sent).ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT)));
             }
+            if (UserOrder.isEntry(at)) {
+                lists.add(Nodes.list(at.path()));
+            }
             return note.test(at);
         });
-        return nodes.values().stream();
+        Stream<Node> orders = lists.stream()
+                .map(list -> ChangedNodes.order(shown, list, list))
+                .filter(order -> sent.stream().anyMatch(one -> UserOrder.isOther(Nodes.at(one, order.path()), order.text().lines().toList())));
+        return Stream.concat(nodes.values().stream(), orders);
     }
 
     /** Whether the device would show a value that all of some configurations have, if it had that. */

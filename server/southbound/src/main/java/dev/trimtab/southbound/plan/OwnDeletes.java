@@ -104,7 +104,7 @@ public final class OwnDeletes {
     }
 
     /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
-    void add(Path place) throws BackendUnavailableException {
+    void add(Path place) throws BackendRefusedException, BackendUnavailableException {
         for (TargetSnapshot before : from) {
             for (Match node : StaleNodes.of(before, intended, place)) {
                 if (Nodes.isKnown(intended.model(), node.instance().path()) || isThere(node)) {
@@ -143,8 +143,7 @@ public final class OwnDeletes {
     }
 
     /** @param others whether somebody else uses a node; null where the backend was not asked yet */
-    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others)
-            throws BackendUnavailableException {
+    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others) throws BackendRefusedException, BackendUnavailableException {
         Instance at = node.instance();
         Path path = at.path();
         if (path.hasWildcard()) {

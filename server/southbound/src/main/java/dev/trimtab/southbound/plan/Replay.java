@@ -151,7 +151,7 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other -> afterwards.read(other.id()).isPresent())
                         || reads.showsOtherCase(at, intended, sent)
-|| (!route.isWhole() && Route.haveModel(from, intended) && gone.around(node.path(), from).isPresent())
+|| (!route.isWhole() && Route.haveModel(from, intended) && gone.around(node.path(), from).filter(entry -> !Nodes.at(intended, entry).isEmpty()).isPresent())
                         || isSetAgain(node, at, sent));
     }
 
@@ -422,16 +422,17 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
         });
     }
 
-    /** A leaf-list that returns keeps the values that services want in it by now. */
+    /** A leaf-list that returns gets the values that services have added meanwhile. */
     private Node withClaimedValues(Node node, Claims claims) {
         Instance at = PathResolver.logged(intended.model(), node.path());
         if (!isLeafList(node.path()) || node.kind() == Kind.UNKNOWN) {
             return node;
         }
         String parent = NodeKey.of(node.path()).parent();
+Set<String> sent = LeafListValues.sent(at, state.sent().confirmed().stream().toList());
         List<?> claimed = intended.read(at.id()).stream()
                 .flatMap(LeafListValues::values)
-                .filter(value -> claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null)
+                .filter(value -> claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null && !sent.contains(LeafListValues.text(at.schema(), value)))
                 .toList();
         if (claimed.isEmpty()) {
             return node;

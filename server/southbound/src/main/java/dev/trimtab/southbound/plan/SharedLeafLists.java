@@ -174,20 +174,19 @@ public final class SharedLeafLists {
                     lists.stream().map(list -> list.instance().path()).toList(), intended));
         } catch (BackendRefusedException e) {
             for (Match list : lists) {
-                if (from.stream()
-                        .flatMap(one -> Nodes.at(one, list.instance().path()).stream())
-                        .noneMatch(sent -> sent.node().equals(list.node()))) {
-                    throw new BackendRefusedException(
-                            "the values of "
-                                    + list.instance().path()
-                                    + " cannot be changed: the device does not tell which others it has ("
-                                    + e.getMessage()
-                                    + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
+                if (from.isEmpty() || !from.stream().allMatch(one -> Nodes.isIn(one, list))) {
+                    throw cannotChange(list.instance(), e);
                 }
                 unread.add(new Edit.Delete(list.instance().path(), ""));
             }
             return Optional.empty();
         }
+    }
+
+    private static BackendRefusedException cannotChange(Instance list, BackendRefusedException read) {
+        return new BackendRefusedException(
+                "the values of " + list.path() + " cannot be changed: the device does not tell which others it has (" + read.getMessage()
+                        + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
     }
 
     /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
@@ -273,14 +272,21 @@ public final class SharedLeafLists {
         return inPlace.contains(list);
     }
 
-    /** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
-    Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
+    /** The values by others in a leaf-list that we delete. Empty if the device does not return them, unless only services had values in it. */
+    Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendRefusedException, BackendUnavailableException {
         try {
             Optional<NormalizedNode> theirs =
                     PresentTree.of(model, device.at(list), null).tree().readNode(list.id());
             theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
             return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
+            boolean wasShared = from.stream()
+                    .anyMatch(one -> OwnedListChanges.claims(one)
+                            .filter(claims -> Nodes.at(one, list.path()).stream().anyMatch(ours -> isShared(ours, claims)))
+                            .isPresent());
+            if (wasShared) {
+                throw cannotChange(list, e);
+            }
             return Optional.empty();
         }
     }

@@ -8,7 +8,6 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.core.transaction.RevisionMarks;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -62,10 +61,7 @@ public record BackendContext(
                 path -> environment.test(id.target(), path));
     }
 
-    /** Whether a difference is at a leaf that may have any value at the backend. */
-    public boolean isEnvironment(Edit difference) {
-        return state().isEnvironment(difference);
-    }
+    
 
     /** The claims are unknown while a model that services need is being loaded. */
     public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {

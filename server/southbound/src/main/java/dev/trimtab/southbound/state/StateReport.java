@@ -72,6 +72,8 @@ public final class StateReport {
     private Cause doubt = Cause.OTHER;
     /** Counts the reasons for doubt. */
     private long doubts;
+
+    private long rounds;
     /** Whether a Set that got no answer may still overwrite something. */
     private boolean awaitsLateSet;
 
@@ -152,7 +154,13 @@ public final class StateReport {
         return applied.compareTo(committed) < 0;
     }
 
+    /** Counts the rounds of delivery that have begun; negative while one may be writing. */
+    public synchronized long rounds() {
+        return sync.equals("pending") ? -1 : rounds;
+    }
+
     public synchronized void pending() {
+        rounds++;
         put(sync(isFailing ? "unreachable" : "pending"));
     }
 
@@ -222,7 +230,7 @@ public final class StateReport {
         if (awaitsLateSet) {
             return error(
                     Cause.UNCOMPARED,
-                    "an earlier Set got no answer and may still arrive; what it touched will be sent again");
+                    "an earlier Set got no answer and may still arrive; if it does, what it touched is sent again");
         }
         return unverified.isEmpty()
                 ? List.of(

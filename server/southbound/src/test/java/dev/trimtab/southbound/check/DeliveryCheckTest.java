@@ -38,6 +38,14 @@ class DeliveryCheckTest {
             LEAF_LIST       | REPORT | true  | import, change -search[.=a], colleague search[.=c], service search[.=s], service search[.=s]
             LEAF            | REPORT | true  | import, undo 1, correct
             DEFAULT         | REPORT | false | import, colleague port[a]/mtu=1400
+            MANDATORY       | REPORT | false | lost_answer, change link[a]/kind=u, change link[a]/text=u, colleague link[a]/text=c, timer
+            LEAF            | REPORT | false | lost_answer, change motd=u, change -motd, colleague motd=c, correct
+            LEAF            | REPORT | false | lost_answer, service motd=b, service motd=b, colleague -motd, import
+            CHOICE          | REPORT | false | change clock/city=u, lost_answer, undo 1, change clock/utc/offset=u, timer
+            CHOICE          | REPORT | false | change clock/city=u, colleague clock/utc/offset=c, undo 1, import, undo 2
+            READABLE_SECRET | REPORT | false | service access/admin[.=s], refusal, correct, failed_read, timer
+            ORDERED_LIST    | CORRECT | false | change rule[a]/action=drop, failed_read, undo 1
+            LIST            | REPORT | true  | import, colleague port[b]/mtu=1400, undo 1, undo 2, correct
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

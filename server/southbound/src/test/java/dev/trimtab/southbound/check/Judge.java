@@ -253,12 +253,13 @@ public final class Judge {
                     .anyMatch(one -> Objects.equals(had.get(node), one.before().get(node))
                             || (one.after().has(node)
                                     && Objects.equals(had.get(node), one.after().get(node))));
-            require(
-                    isOurs || isUnread || (fault == Step.Kind.LOST_ANSWER && !isPreviewed()) || !had.has(node),
+            // The result of a retry names what it overwrites, and one without an answer has no result.
+            boolean isUntold = fault == Step.Kind.LOST_ANSWER && !isPreviewed();
+            require(isOurs || isUnread || isUntold || !had.has(node),
                     "4 a colleague's value goes unnamed",
                     node);
             require(
-                    (isAsWanted && changed.contains(node)) || (isUnread && isBlind(node)),
+                    (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
                     "1 a write that no preview showed",
                     node);
         }

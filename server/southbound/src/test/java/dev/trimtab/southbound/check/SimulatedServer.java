@@ -343,7 +343,7 @@ isRequestLast = false;
         copy.connect(null);
         Observed.Compared found = copy.compare().orElse(null);
         boolean differs = found != null && !found.edits().isEmpty();
-        if (isHeld && differs) {
+        if (isHeld && found != null && keepsHold(found)) {
             return new Told.State("held", "trimtab import or --correct");
         }
         if (!refusal.isEmpty()) {
@@ -357,9 +357,13 @@ isRequestLast = false;
                 : new Told.State(found.unknown().isEmpty() ? "in-sync" : "not-verified", "");
     }
 
+    private boolean keepsHold(Observed.Compared found) {
+        return found.edits().stream().anyMatch(edit -> Drift.keepsHold(edit, now(), false));
+    }
+
     /** One round of the reconciler. */
     private void deliver() {
-        if (isHeld && compare().filter(found -> found.edits().isEmpty()).isEmpty()) {
+        if (isHeld && compare().map(this::keepsHold).orElse(true)) {
             status = "pending";
             return;
         }
