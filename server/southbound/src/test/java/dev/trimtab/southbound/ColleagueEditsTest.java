@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.Table;
@@ -150,13 +151,33 @@ class ColleagueEditsTest {
         router.importAll();
         router.device().configure(PORT + "/mtu", "1400");
 
-        CommitResult dryRun =
-                router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(update(PORT + "/mtu", "9000"))));
-
-        assertThat(router.southbound.previews(
-                        ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))))
-                .flatExtracting(BackendPreview::conflicts)
+        assertThat(conflicts(update(PORT + "/mtu", "9000")))
                 .containsExactly(new BackendPreview.Conflict(Path.parse(PORT + "/mtu"), "1400", "1500", "9000"));
+    }
+
+    @Test
+    void orderOfAColleagueIsAConflictAndOurOwnIsNone() {
+        router.importAll();
+        router.device().configure("/net/rule[id=4]", "{\"action\":\"log\"}");
+        Operation move = Operation.Replace.ofJson(
+                ConfiguredRouter.ROUTER,
+                Path.parse("/net/rule"),
+                ConfiguredRouter.json("[{'id':'2','action':'log'},{'id':'1','action':'pass'},{'id':'3','action':'drop'}]"));
+        assertThat(conflicts(move)).isEmpty();
+
+        router.device().remove("/net/rule[id=2]");
+        router.device().configure("/net/rule[id=2]", "{\"action\":\"log\"}");
+
+        assertThat(conflicts(move))
+                .containsExactly(new BackendPreview.Conflict(
+                        Path.parse("/net/rule"), "[\"1\",\"3\",\"4\",\"2\"]", "[\"1\",\"2\",\"3\"]", "[\"2\",\"1\",\"3\"]"));
+    }
+
+    private List<BackendPreview.Conflict> conflicts(Operation operation) {
+        CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation)));
+        return router.southbound.previews(ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))).stream()
+                .flatMap(preview -> preview.conflicts().stream())
+                .toList();
     }
 
     @Test

@@ -57,7 +57,7 @@ public record Evidence(
     static List<Path> overwritten(Plan plan) {
         return plan.change().isEmpty()
                 ? List.of()
-                : Stream.concat(plan.conflicts().stream().map(Overwritten.Node::path), plan.reordered()).distinct().toList();
+                : plan.conflicts().stream().map(Overwritten.Node::path).distinct().toList();
     }
 
     public Evidence and(Evidence later) {

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.driver;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.NodeKey;
@@ -149,7 +151,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
             return;
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
-        Stream<String> others = Stream.concat(saving.nodes().orElseThrow().stream(), saving.named().stream().filter(node -> node.kind() == Kind.ORDER)).flatMap(node -> switch (node.kind()) {
+        Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
                         .filter(_ -> conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
@@ -158,9 +160,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                 + (plan.restoration().drifted().contains(node.path())
                                         ? ""
                                         : "; it gets the configured one"))
-                        .filter(_ -> Stream.of(
-                                        present,
-                                        Nodes.edited(present, saving.change().edits()))
+                        .filter(_ -> !conflicts.contains(node) && Stream.of(present, Nodes.edited(present, saving.change().edits()))
                                 .anyMatch(one -> UserOrder.isOther(
                                         Nodes.at(one, node.path()),
                                         node.text().lines().toList())));
@@ -184,11 +184,26 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
 
     private BackendPreview.Conflict conflict(Node node, Plan plan) {
         Path path = node.path();
+        if (node.kind() == Kind.ORDER) {
+            return new BackendPreview.Conflict(
+                    path, order(path, node.text().lines().map(Path::parse)), order(path, present), order(path, plan.to()));
+        }
         return new BackendPreview.Conflict(
                 path,
                 node.kind() == Kind.ABSENT ? null : node.kind() == Kind.UNKNOWN ? Mask.JSON : shown(path, node.text()),
                 Nodes.json(present, path).map(json -> shown(path, json)).orElse(null),
                 Nodes.json(plan.to(), path).map(json -> shown(path, json)).orElse(null));
+    }
+
+    private String order(Path list, TargetSnapshot configuration) {
+        return order(list, Nodes.at(configuration, list).stream().map(entry -> entry.instance().path()));
+    }
+
+    /** The keys of a list's first entries, as JSON. */
+    private String order(Path list, Stream<Path> entries) {
+        ArrayNode keys = JsonNodeFactory.instance.arrayNode();
+        entries.limit(LINES_MAX).forEach(entry -> keys.add(String.join(" ", entry.elements().getLast().keys().values())));
+        return shown(list, keys.toString());
     }
 
     private String line(Node node, Plan plan) {
@@ -200,8 +215,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                 + (Nodes.isEntity(PathResolver.logged(present.model(), node.path()))
                                         ? "; it is written whole"
                                         : "");
-                    case UNKNOWN ->
-                        !node.text().isEmpty()
+                    case ORDER -> " has another order on the device" + (plan.restoration().restored().stream().anyMatch(back -> back.path().equals(node.path())) ? "" : "; it gets the configured one")
+                            + ": " + values.device() + " becomes " + values.next();
+                    case UNKNOWN -> !node.text().isEmpty()
                                 ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
                                 : values.configured() == null
                                         ? " cannot be saved, so an undo will leave it as it is"

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.observe;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -18,6 +19,7 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
@@ -154,7 +156,7 @@ public final class DeviceComparison {
         } else {
             addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path()));
         }
-        Set<Path> leftovers = addLeftovers(comparison, ours.subList(1, ours.size()));
+        Set<Path> leftovers = addLeftovers(comparison, ours.subList(1, ours.size()), state.records().prior());
         leftovers.addAll(withoutPasswords(hashed));
         forgetShown();
         isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
@@ -268,12 +270,14 @@ public final class DeviceComparison {
         }
     }
 
-    private Set<Path> addLeftovers(Comparison comparison, List<TargetSnapshot> late) {
+    private Set<Path> addLeftovers(Comparison comparison, List<TargetSnapshot> late, PriorValues prior) {
         Set<Path> paths = new HashSet<>();
         for (TargetSnapshot one : late) {
+Map<NodeKey, PriorValues.Saved> saved = prior.read();
             StaleNodes.of(one, given, Path.ROOT).stream()
                     .flatMap(node -> comparison.leftovers(one, node))
-                    .filter(node -> paths.add(node.instance().path()))
+                    .filter(node -> !PriorValues.hadBefore(saved, node.instance().path(), JsonWriter.text(node.instance().schema(), node.node())))
+.filter(node -> paths.add(node.instance().path()))
                     .forEach(node -> edits.add(new Edit.Delete(
                             node.instance().path(),
                             JsonWriter.text(node.instance().schema(), node.node()))));

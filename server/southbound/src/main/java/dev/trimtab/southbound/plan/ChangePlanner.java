@@ -13,6 +13,7 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ public record ChangePlanner(DeliveryState state, long term) {
             throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
         var basis = new Basis(
-                route.sent(state), state.sent().late(), state.sent().confirmed(),
+                route.sent(state), state.sent().unanswered().stream().map(LateSets.Request::sent).toList(), state.sent().confirmed(),
                 claims,
                 state.records().prior(),
                 state.memory(),

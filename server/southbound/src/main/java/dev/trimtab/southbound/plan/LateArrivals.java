@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.model.Path;
@@ -11,9 +10,8 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.records.PriorValues.Saved;
+import dev.trimtab.southbound.records.PriorValues;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -56,9 +54,9 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
         NormalizedNode sent = late.read(at.id()).orElse(null);
         boolean isShown = shown.read(at.id()).isPresent();
         if (sent == null) {
-            return !isShown && state.sent().lateDeletes().stream().anyMatch(deleted -> Nodes.overlap(deleted, path));
+            return !isShown && state.sent().unanswered().stream().filter(one -> one.sent().revision().equals(late.revision())).flatMap(one -> one.deletes().stream()).anyMatch(deleted -> Nodes.overlap(deleted, path));
         }
-        if (isOfDevice(path, present, late)) {
+        if (PriorValues.hadBefore(state.records().prior().read(), path, present.json(late.model(), path).orElse(""))) {
             return false;
         }
         if (!Nodes.isValue(at.schema())) {
@@ -72,11 +70,7 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
                 : Nodes.isDefault(at.schema(), sent) || state.memory().hides(path) || present.isUnreadable(path);
     }
 
-    /** Whether the device had a node like this before a service came, and has got it back. */
-    private boolean isOfDevice(Path node, PresentTree present, TargetSnapshot late) {
-        Saved saved = state.records().prior().read().get(NodeKey.of(node));
-        return saved != null && (saved.json().isEmpty() || present.json(late.model(), node).equals(Optional.of(saved.json())));
-    }
+    
 
     private static boolean hasItsOrder(Path place, TargetSnapshot late, TargetSnapshot confirmed, TargetSnapshot shown) {
         return Nodes.instance(late.model(), place).filter(UserOrder::isList).isPresent()

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -240,7 +240,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
     Stream<Node> editedSince(PresentTree present, List<TargetSnapshot> sent, Predicate<Path> isRendered) {
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Node> nodes = new LinkedHashMap<>();
-        Predicate<Instance> note = at -> {
+        BiPredicate<Instance, Path> note = (at, cause) -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST && isRendered.test(at.path());
             boolean isOurs = sent.stream().anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));
             if (isOurs || isMerged || !Nodes.isValue(at.schema())) {
@@ -252,31 +252,29 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
                 }
             } else if (value == null ? isLost(at, present, sent) : !Nodes.isDefault(at.schema(), value)) {
-                ChangedNodes.describe(shown, at, at.path(), nodes);
+ChangedNodes.describe(shown, at, cause, nodes);
             }
             return true;
         };
-        Set<Path> lists = changed.places().stream()
-                .filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place)))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        Map<Path, Path> lists = new LinkedHashMap<>();
+        changed.places().stream().filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place))).forEach(list -> lists.put(list, list));
         var gone = new GoneEntries(state, reads);
         changed.walk(at -> {
             List<Path> displaced = changed.after().read(at.id()).stream()
                     .flatMap(_ -> Nodes.otherCases(intended.model(), at).stream())
                     .map(Instance::path)
                     .toList();
-            new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false).walk(note);
+            new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false).walk(other -> note.test(other, at.path()));
             if (state.policy().readsBack() && changed.after().read(at.id()).isPresent() && Route.haveModel(sent, intended)) {
-                gone.around(at.path(), sent).ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT)));
+                gone.around(at.path(), sent).ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             }
             if (UserOrder.isEntry(at)) {
-                lists.add(Nodes.list(at.path()));
+                lists.putIfAbsent(Nodes.list(at.path()), at.path());
             }
-            return note.test(at);
+            return note.test(at, at.path());
         });
-        Stream<Node> orders = lists.stream()
-                .map(list -> ChangedNodes.order(shown, list, list))
-                .filter(order -> sent.stream().anyMatch(one -> UserOrder.isOther(Nodes.at(one, order.path()), order.text().lines().toList())));
+        Stream<Node> orders = lists.entrySet().stream().map(list -> ChangedNodes.order(shown, list.getKey(), list.getValue()))
+                .filter(order -> sent.stream().allMatch(one -> UserOrder.isOther(Nodes.at(one, order.path()), order.text().lines().toList())));
         return Stream.concat(nodes.values().stream(), orders);
     }
 

@@ -14,6 +14,7 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,6 +47,10 @@ public final class OwnDeletes {
 
     private final List<Match> rests = new ArrayList<>();
     private final Set<Path> paths = new LinkedHashSet<>();
+
+    /** Our mandatory leaves in the entries that stay. */
+    private final List<Path> needed = new ArrayList<>();
+
     private final Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
     /** @param from every configuration of which the backend may have something */
@@ -101,6 +106,34 @@ public final class OwnDeletes {
     /** The outermost nodes that stay, because others use them or the device does not show them. */
     Map<Path, LeftBehind> leftBehind() {
         return Collections.unmodifiableMap(leftBehind);
+    }
+
+    /**
+     * Refuses to leave a part of an entry in an ordered list. A firewall rule that keeps its action and loses its match applies to everything.
+     *
+     * @param unwanted the nodes that are deleted with all that others have in them
+     */
+    void requireNoPartialRule(Set<Path> unwanted) throws BackendRefusedException, BackendUnavailableException {
+        for (Path leaf : needed) {
+            Path rule = Nodes.entityAround(intended.model(), leaf).filter(UserOrder::isEntry).map(Instance::path).orElse(null);
+            if (rule != null
+                    && !ChangedPaths.isWithin(rule, unwanted)
+                    && !ChangedPaths.isWithin(rule, paths)
+                    && paths.stream().anyMatch(deleted -> Nodes.isWithin(deleted, rule))
+                    && mayHave(PathResolver.logged(intended.model(), rule))) {
+                throw new BackendRefusedException("nothing is sent, since only a part of " + rule
+                        + " could be deleted: the device has values of others in it, or cannot be read. Undo this change, run 'trimtab import "
+                        + intended.target() + "' for that entry, and delete it then");
+            }
+        }
+    }
+
+    private boolean mayHave(Instance entry) throws BackendUnavailableException {
+        try {
+            return device.has(entry, intended);
+        } catch (BackendRefusedException _) {
+            return true;
+        }
     }
 
     /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
@@ -161,8 +194,10 @@ public final class OwnDeletes {
                     && at.schema().mandatory()
                     && at.schema().choices().isEmpty();
             boolean isTheirs = prior.contains(path) && !(node.node() instanceof LeafSetNode<?>);
-            if (!isNeeded
-                    && !isTheirs
+            if (isNeeded && !isTheirs && !at.schema().isKey() && !Nodes.repeatsKey(node)) {
+                needed.add(path);
+            }
+            if (!isNeeded && !isTheirs
                     && !at.schema().isKey()
                     && !Nodes.repeatsKey(node)
                     && !leafLists.isInPlace(path)

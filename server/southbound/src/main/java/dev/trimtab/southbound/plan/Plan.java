@@ -68,21 +68,25 @@ public record Plan(
 
     
 
-    /** The values and deletions of others that it overwrites. */
+    /** The values, orders and deletions of others that it overwrites. */
     public List<Node> conflicts() {
         return restoration.savings().stream().flatMap(this::conflicts).toList();
     }
 
-    /** The ordered lists in which it moves entries that somebody has moved at the device. */
-    public Stream<Path> reordered() {
-        return restoration.savings().stream()
-                .flatMap(saving -> Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream()))
-                .filter(node -> node.kind() == Kind.ORDER)
-                .filter(node -> UserOrder.isOther(Nodes.at(to(), node.path()), node.text().lines().toList()))
-                .map(Node::path);
+    /** Whether it changes an order at the device that none of the sent configurations has. */
+    private boolean movesOthers(Node order) {
+        List<String> shown = order.text().lines().toList();
+        Set<String> kept = Set.copyOf(entries(to(), order.path()));
+        List<String> common = shown.stream().filter(kept::contains).toList();
+        return UserOrder.isOther(Nodes.at(to(), order.path()), shown)
+                && from().stream().noneMatch(one -> entries(one, order.path()).stream().filter(Set.copyOf(common)::contains).toList().equals(common));
     }
 
-    /** As {@link #conflicts()}, for one of its changes. */
+    private static List<String> entries(TargetSnapshot configuration, Path list) {
+        return ChangedNodes.order(configuration, list, list).text().lines().toList();
+    }
+
+    /** The same for one of its changes. */
     public Stream<Node> conflicts(Replay.Saving saving) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
         Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream())
@@ -100,7 +104,8 @@ public record Plan(
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
-                        case ENTRY, ORDER -> false;
+                        case ORDER -> movesOthers(node);
+case ENTRY -> false;
                     };
                 });
     }

@@ -9,6 +9,7 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
@@ -71,7 +72,7 @@ public final class Replay {
      *
      * @param nodes empty if the device could not be read
      * @param named what else it overwrites, and only names. {@link PriorState} saves for the output of services
-     * @param isNew false if an earlier try has stored it
+     * @param isNew false if an earlier try has stored all of it
      */
     public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {}
 
@@ -279,17 +280,7 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
                             ofServices(change, earlier, present),
                             true));
         } else {
-            savings.put(
-                    change.revision(),
-                    new Saving(
-                            change,
-                            saved(change.revision()),
-                            present.stream()
-                                    .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                                            .flatMap(all -> all.editedSince(
-                                                    tree, from, change.change().rendered())))
-                                    .toList(),
-                            false));
+            savings.put(change.revision(), retried(change, overwrites.get(), present));
         }
         if (change.change().isOnlyRendered() && isBatch) {
             ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
@@ -309,6 +300,26 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
                             node.text(), node.cause()) : node);
             present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
         }
+    }
+
+    /** What somebody has edited since the first try takes the place of what that had saved. */
+    private Saving retried(LoggedChange change, Overwrites overwrites, Optional<PresentTree> present) {
+        Predicate<Path> isRendered = change.change().rendered();
+        List<Node> edited = present.stream()
+                .flatMap(tree -> Stream.ofNullable(named.get(change.revision())).flatMap(all -> all.editedSince(tree, from, isRendered)))
+                .toList();
+        List<Node> newer = edited.stream()
+                .filter(node -> !isRendered.test(node.cause()) && overwrites.storable(node).kind() != Kind.UNKNOWN)
+                .toList();
+        Optional<List<Node>> nodes = saved(change.revision())
+                .map(first -> Stream.concat(first.stream().filter(node -> newer.stream().noneMatch(other -> replaces(other, node))), newer.stream()).toList());
+        return new Saving(change, nodes, edited, nodes.isPresent() && !newer.isEmpty());
+    }
+
+    private static boolean replaces(Node newer, Node saved) {
+        return newer.path().equals(saved.path())
+                || (newer.kind() == Kind.VALUE && saved.kind() == Kind.VALUE && newer.cause().equals(saved.cause()))
+                || (newer.kind() == Kind.ABSENT && Nodes.isWithin(saved.path(), newer.path()));
     }
 
     /** An undo that gives a list its earlier order overwrites the present one. */
@@ -432,7 +443,7 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
 Set<String> sent = LeafListValues.sent(at, state.sent().confirmed().stream().toList());
         List<?> claimed = intended.read(at.id()).stream()
                 .flatMap(LeafListValues::values)
-                .filter(value -> claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null && !sent.contains(LeafListValues.text(at.schema(), value)))
+.filter(value -> !(value instanceof Mask) && claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null && !sent.contains(LeafListValues.text(at.schema(), value)))
                 .toList();
         if (claimed.isEmpty()) {
             return node;

@@ -124,7 +124,8 @@ public final class SharedDeviceDiff {
         for (Path place : Route.haveModel(sent, intended) ? places : List.of(Path.ROOT)) {
             deletes.add(place);
         }
-        deleted.addAll(deletes.paths());
+        deletes.requireNoPartialRule(unwanted);
+deleted.addAll(deletes.paths());
         deleted.addAll(unwanted);
         for (Path place : places) {
             add(place);

@@ -37,13 +37,13 @@ public record DeliveryState(
      * @param snapshots the confirmed one and those sent since, the oldest first
      * @param late those of the Sets that got no answer
      * @param due those of them that are to be repaired now
-     * @param lateDeletes the nodes that those Sets delete or replace
+     * @param unanswered all of those Sets, also the ones that a plan leaves out since the device does not show them
      */
     public record Sent(
             Optional<TargetSnapshot> confirmed,
             List<TargetSnapshot> snapshots,
             List<TargetSnapshot> late,
-            List<TargetSnapshot> due, List<Path> lateDeletes) {
+            List<TargetSnapshot> due, List<LateSets.Request> unanswered) {
         public List<TargetSnapshot> unconfirmed() {
             return snapshots.stream().filter(one -> confirmed.filter(last -> last.revision().equals(one.revision())).isEmpty()).toList();
         }
@@ -59,7 +59,7 @@ public record DeliveryState(
         List<TargetSnapshot> late = sent.late().stream().filter(isKept).toList();
         Set<Revision> revisions = late.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());
         List<TargetSnapshot> due = sent.due().stream().filter(one -> revisions.contains(one.revision())).toList();
-        var fewer = new Sent(sent.confirmed(), sent.snapshots(), late, due, sent.lateDeletes());
+        var fewer = new Sent(sent.confirmed(), sent.snapshots(), late, due, sent.unanswered());
         return new DeliveryState(id, policy, fewer, history, records, claims, environment);
     }
 

@@ -28,6 +28,9 @@ public final class LateSets {
     private final Duration grace;
     private final NavigableMap<Revision, Late> sets = new TreeMap<>();
 
+    /** One of the Sets, with the configuration that it leads to and the nodes that it deletes or replaces. */
+    public record Request(TargetSnapshot sent, List<Path> deletes) {}
+
     private record Late(TargetSnapshot sent, List<Path> deletes, Instant due, boolean isRepaired) {}
 
     /** @param grace how long a Set may still arrive after it has failed */
@@ -51,9 +54,8 @@ public final class LateSets {
         return sets.values().stream().map(Late::sent).toList();
     }
 
-    /** The nodes that they delete or replace. */
-    synchronized List<Path> deletes() {
-        return sets.values().stream().flatMap(late -> late.deletes().stream()).toList();
+    synchronized List<Request> requests() {
+        return sets.values().stream().map(late -> new Request(late.sent(), late.deletes())).toList();
     }
 
     /** The Sets that are due for repair. */

@@ -154,4 +154,10 @@ public final class PriorValues {
     public static boolean isUnremovable(NodeKey node, Saved saved) {
         return isOfOwnedList(node, saved) && saved.json().isEmpty() && saved.cover() == Cover.SERVICE;
     }
+
+    /** Whether the device had a node like this before a service came. It is then no sign of a late Set. */
+    public static boolean hadBefore(Map<NodeKey, Saved> values, Path node, String json) {
+        Saved saved = values.isEmpty() ? null : values.get(NodeKey.of(node));
+        return saved != null && (saved.json().isEmpty() || saved.json().equals(json));
+    }
 }

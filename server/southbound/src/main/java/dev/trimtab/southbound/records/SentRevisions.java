@@ -188,6 +188,6 @@ public final class SentRevisions {
 
     /** Its present content as a value. */
     synchronized DeliveryState.Sent with(LateSets late, Instant now) {
-        return new DeliveryState.Sent(confirmed(), snapshots(), late.remembered(), late.due(now), late.deletes());
+        return new DeliveryState.Sent(confirmed(), snapshots(), late.remembered(), late.due(now), late.requests());
     }
 }

@@ -52,6 +52,16 @@ class DeliveryCheckTest {
                 .endsWith("\n");
     }
 
+    @Test
+    void ruleIsNotDeletedInPart() {
+        assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change -rule[a]")).contains("only a part of /box/rule[name=a]").endsWith("\n");
+    }
+
+    @Test
+    void retrySavesWhatAColleagueHasEditedSinceTheFirstTry() {
+        assertThat(story(Shape.LEAF, "lost_answer, change motd=u, colleague motd=c, timer, undo 1")).contains("/box/motd \"c\" returns").endsWith("\n");
+    }
+
     /** Returns the number of sequences. */
     private static long check(int length) {
         Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));
@@ -76,5 +86,9 @@ class DeliveryCheckTest {
                 .as("the log has each step")
                 .isEmpty();
         return sequences;
+    }
+
+    private static String story(Shape shape, String steps) {
+        return new Explorer(shape, new Setting(ConnectionSettings.Drift.Policy.REPORT, false)).story(steps);
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.check;
 
 import dev.trimtab.core.target.ConnectionSettings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -216,6 +217,10 @@ public final class Judge {
             judgeOrder();
             judgeAnswer();
             judgeAdvice();
+            // A retry that overwrites a colleague's edit has another effect than its first try.
+            waiting.forEach(one -> effects.computeIfPresent(
+                    one.number(),
+                    (_, first) -> Collections.disjoint(first.after().differences(had), had.differences(has)) ? first : null));
             if (waiting.size() == 1
                     && !waiting.getFirst().isImport()
                     && !Set.of("", "refused").contains(told.status())
@@ -246,6 +251,11 @@ public final class Judge {
                                 "2 a part of an entry is created",
                                 inner));
             }
+            String rule = Values.entryAround(node).filter(entry -> entry.startsWith(RULES)).orElse("");
+            require(
+                    !has.has(rule) || wanted.has(rule) || has.has(node) || said.contains("= " + rule) || !changed.contains(rule + "/action"),
+                    "2 a part of a rule stays",
+                    node);
             if (names(said, node) || isUnlogged || isEmptied(node)) {
                 return;
             }
@@ -313,12 +323,12 @@ public final class Judge {
                                 || (isUnread && told.preview().contains("cannot be read")),
                         "1 the preview is wrong about a refusal",
                         told.message());
-                // An entry is moved by writing it again, and a service's values are sent together with those of others.
+                // A rule is moved by writing it again and deleted only whole, and a service's values are sent together with those of others.
                 require(
                         !isRefused
                                 || !isUnread
                                 || told.message()
-                                        .matches(".*((order|values) of .* cannot be changed|mandatory leaf).*"),
+                                        .matches(".*((order|values) of .* cannot be changed|only a part of|mandatory leaf).*"),
                         "4 a failed read blocks a change",
                         told.message());
             }

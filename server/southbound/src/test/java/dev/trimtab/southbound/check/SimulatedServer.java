@@ -35,6 +35,7 @@ import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendHistory;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.Overwritten;
@@ -462,7 +463,7 @@ refusal = "";
                 Optional.of(log.get(confirmed).snapshot()),
                 sent.stream().map(revision -> log.get(revision).snapshot()).toList(),
                 unanswered,
-                isLateSetDue ? unanswered : List.of(), List.copyOf(lateDeletes));
+                isLateSetDue ? unanswered : List.of(), unanswered.stream().map(one -> new LateSets.Request(one, List.copyOf(lateDeletes))).toList());
         return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
     }
 
