@@ -163,14 +163,26 @@ class ColleagueEditsTest {
                 ConfiguredRouter.ROUTER,
                 Path.parse("/net/rule"),
                 ConfiguredRouter.json("[{'id':'2','action':'log'},{'id':'1','action':'pass'},{'id':'3','action':'drop'}]"));
-        assertThat(conflicts(move)).isEmpty();
+        assertThat(router.preview(move)).isEmpty();
 
         router.device().remove("/net/rule[id=2]");
         router.device().configure("/net/rule[id=2]", "{\"action\":\"log\"}");
 
         assertThat(conflicts(move))
                 .containsExactly(new BackendPreview.Conflict(
-                        Path.parse("/net/rule"), "[\"1\",\"3\",\"4\",\"2\"]", "[\"1\",\"2\",\"3\"]", "[\"2\",\"1\",\"3\"]"));
+                        Path.parse("/net/rule"), "[\"1\",\"3\",\"2\"]", "[\"1\",\"2\",\"3\"]", "[\"2\",\"1\",\"3\"]"));
+    }
+
+    @Test
+    void valueThatStaysInALeafListIsNotCalledOverwritten() {
+        router.importAll();
+        router.device().configure("/net/dns", "[\"a\",\"b\",\"theirs\"]");
+
+        CommitResult delete = router.delivered(router.server.commit(ConfiguredRouter.delete("/net/dns")));
+        assertThat(router.device().at("/net/dns")).isEqualTo("[\"theirs\"]");
+        assertThat(router.result(delete).message()).isEmpty();
+        assertThat(router.result(router.undo(delete)).message()).doesNotContain("overwritten");
+        assertThat(router.device().at("/net/dns")).contains("a", "b", "theirs");
     }
 
     private List<BackendPreview.Conflict> conflicts(Operation operation) {

@@ -4,6 +4,7 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.Match;
@@ -67,6 +68,6 @@ public final class LeafListValues {
     }
 
     public static String text(SchemaNode schema, Object value) {
-        return Notation.plain(schema.type().canonical(value));
+return value instanceof Mask ? Mask.TEXT : Notation.plain(schema.type().canonical(value));
     }
 }

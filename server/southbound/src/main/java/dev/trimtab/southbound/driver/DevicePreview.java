@@ -18,7 +18,6 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OwnedList;
 import dev.trimtab.southbound.observe.PresentTree;
@@ -155,15 +154,8 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
                         .filter(_ -> conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
-            case ORDER ->
-                Stream.of("! " + node.path() + " has another order on the device"
-                                + (plan.restoration().drifted().contains(node.path())
-                                        ? ""
-                                        : "; it gets the configured one"))
-                        .filter(_ -> !conflicts.contains(node) && Stream.of(present, Nodes.edited(present, saving.change().edits()))
-                                .anyMatch(one -> UserOrder.isOther(
-                                        Nodes.at(one, node.path()),
-                                        node.text().lines().toList())));
+            case ORDER -> Stream.of("! " + node.path() + " has another order on the device")
+                                .filter(_ -> !conflicts.contains(node) && plan.restoration().drifted().contains(node.path()));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
         int count = all.size();
@@ -186,7 +178,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         Path path = node.path();
         if (node.kind() == Kind.ORDER) {
             return new BackendPreview.Conflict(
-                    path, order(path, node.text().lines().map(Path::parse)), order(path, present), order(path, plan.to()));
+                    path, order(path, node.text().lines().map(Path::parse).filter(entry -> !Nodes.at(plan.to(), entry).isEmpty())), order(path, present), order(path, plan.to()));
         }
         return new BackendPreview.Conflict(
                 path,

@@ -16,6 +16,7 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -114,17 +115,21 @@ public final class OwnDeletes {
      * @param unwanted the nodes that are deleted with all that others have in them
      */
     void requireNoPartialRule(Set<Path> unwanted) throws BackendRefusedException, BackendUnavailableException {
-        for (Path leaf : needed) {
+        Set<Path> rules = new LinkedHashSet<>();
+for (Path leaf : needed) {
             Path rule = Nodes.entityAround(intended.model(), leaf).filter(UserOrder::isEntry).map(Instance::path).orElse(null);
             if (rule != null
                     && !ChangedPaths.isWithin(rule, unwanted)
                     && !ChangedPaths.isWithin(rule, paths)
                     && paths.stream().anyMatch(deleted -> Nodes.isWithin(deleted, rule))
                     && mayHave(PathResolver.logged(intended.model(), rule))) {
-                throw new BackendRefusedException("nothing is sent, since only a part of " + rule
-                        + " could be deleted: the device has values of others in it, or cannot be read. Undo this change, run 'trimtab import "
-                        + intended.target() + "' for that entry, and delete it then");
+                rules.add(rule);
             }
+        }
+        if (!rules.isEmpty()) {
+            throw new BackendRefusedException("nothing is sent, since only a part of " + StateReport.listed(List.copyOf(rules))
+                    + " could be deleted: the device has values of others there, or cannot be read. Undo this change, import that with 'trimtab import "
+                    + intended.target() + " --path', and delete it then");
         }
     }
 

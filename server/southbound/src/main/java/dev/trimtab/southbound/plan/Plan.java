@@ -1,12 +1,18 @@
 package dev.trimtab.southbound.plan;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -18,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +80,21 @@ public record Plan(
         return restoration.savings().stream().flatMap(this::conflicts).toList();
     }
 
+    /** Whether a leaf-list without an order keeps all that others have added, and gets nothing that they have deleted. */
+    private boolean keepsValuesOfOthers(Node node) {
+        Instance at = PathResolver.logged(to().model(), node.path());
+        if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST || at.schema().orderedByUser()) {
+            return false;
+        }
+        Set<String> shown = LeafListValues.texts(at.schema(), TreeEdits.decode(to().model(), at, node.text())).collect(Collectors.toSet());
+        Set<String> sent = LeafListValues.sent(at, from());
+        Set<String> next = LeafListValues.sent(at, List.of(to()));
+        if (next.isEmpty()) {
+            return change.updates().stream().anyMatch(rest -> rest.path().equals(node.path()));
+        }
+        return next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
+    }
+
     /** Whether it changes an order at the device that none of the sent configurations has. */
     private boolean movesOthers(Node order) {
         List<String> shown = order.text().lines().toList();
@@ -98,7 +120,7 @@ public record Plan(
                 .filter(node -> {
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {
-                        case VALUE -> !next.equals(Optional.of(node.text()));
+                        case VALUE -> !next.equals(Optional.of(node.text())) && !keepsValuesOfOthers(node);
                         case ABSENT ->
                             Nodes.at(to(), node.path()).stream()
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
