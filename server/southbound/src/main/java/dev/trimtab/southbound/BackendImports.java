@@ -118,7 +118,8 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         for (int i = 0; i < COMPARISONS_MAX; i++) {
             List<Long> before = correctingRounds(target);
             List<Checked> all = backends.drift(target);
-            if (all.stream().allMatch(one -> one.count() == 0) || (!before.contains(-1L) && before.equals(correctingRounds(target)))) {
+            if (all.stream().allMatch(one -> one.count() == 0)
+                    || (!before.contains(-1L) && before.equals(correctingRounds(target)))) {
                 return all;
             }
         }
@@ -127,7 +128,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
 
     private List<Long> correctingRounds(TargetId target) {
         return backends.of(target).stream()
-                .filter(one -> one.isDevice() && ManagementPolicy.of(one.connection()).correctsDrift() && !one.hold().isOn())
+                .filter(one -> one.isDevice()
+                        && ManagementPolicy.of(one.connection()).correctsDrift()
+                        && !one.hold().isOn())
                 .map(one -> one.report().rounds())
                 .toList();
     }

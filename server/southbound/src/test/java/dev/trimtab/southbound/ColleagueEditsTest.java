@@ -162,7 +162,8 @@ class ColleagueEditsTest {
         Operation move = Operation.Replace.ofJson(
                 ConfiguredRouter.ROUTER,
                 Path.parse("/net/rule"),
-                ConfiguredRouter.json("[{'id':'2','action':'log'},{'id':'1','action':'pass'},{'id':'3','action':'drop'}]"));
+                ConfiguredRouter.json(
+                        "[{'id':'2','action':'log'},{'id':'1','action':'pass'},{'id':'3','action':'drop'}]"));
         assertThat(router.preview(move)).isEmpty();
 
         router.device().remove("/net/rule[id=2]");
@@ -187,7 +188,11 @@ class ColleagueEditsTest {
 
     private List<BackendPreview.Conflict> conflicts(Operation operation) {
         CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation)));
-        return router.southbound.previews(ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))).stream()
+        return router
+                .southbound
+                .previews(
+                        ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER)))
+                .stream()
                 .flatMap(preview -> preview.conflicts().stream())
                 .toList();
     }

@@ -150,11 +150,15 @@ class CorrectionRequestTest {
                 await().until(() -> device.at(PORT + "/mtu").equals("1500"));
             });
 
-            await().ignoreException(FailureException.class)
-                    .until(() -> {
-                        assertThat(correcting.service().imports().adoption(TestServer.ADMIN, ROUTER, true).operations()).isEmpty();
-                        return true;
-                    });
+            await().ignoreException(FailureException.class).until(() -> {
+                assertThat(correcting
+                                .service()
+                                .imports()
+                                .adoption(TestServer.ADMIN, ROUTER, true)
+                                .operations())
+                        .isEmpty();
+                return true;
+            });
         }
     }
 }

@@ -301,8 +301,8 @@ class ServiceOrderTest {
 
     private Basis basis(TargetSnapshot intended) {
         return new Basis(
-List.of(sent),
-List.of(),
+                List.of(sent),
+                List.of(),
                 Optional.of(sent),
                 ClaimState.of(intended.renderState().ifKnown().orElseThrow()).claims(),
                 new PriorValues(server.store(), BackendId.of(BOX)),

@@ -57,7 +57,10 @@ public record Evidence(
     static List<Path> overwritten(Plan plan) {
         return plan.change().isEmpty()
                 ? List.of()
-                : plan.conflicts().stream().map(Overwritten.Node::path).distinct().toList();
+                : plan.conflicts().stream()
+                        .map(Overwritten.Node::path)
+                        .distinct()
+                        .toList();
     }
 
     public Evidence and(Evidence later) {
@@ -149,10 +152,12 @@ public record Evidence(
 
     /** Where an import or its undo has changed the configuration, a known hash is that of another value. */
     private static void forgetHashes(Plan plan, DeviceMemory memory) {
-Set<Path> readBack = plan.change().isEmpty() ? Set.of() : Set.copyOf(plan.places());
-List<DeviceMemory.Fact> outdated = plan.restoration().released().stream()
+        Set<Path> readBack = plan.change().isEmpty() ? Set.of() : Set.copyOf(plan.places());
+        List<DeviceMemory.Fact> outdated = plan.restoration().released().stream()
                 .flatMap(edit -> memory.within(edit.path()).stream())
-                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED && !fact.digest().isEmpty() && !ChangedPaths.isWithin(fact.path(), readBack))
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED
+                        && !fact.digest().isEmpty()
+                        && !ChangedPaths.isWithin(fact.path(), readBack))
                 .toList();
         memory.replace(outdated, List.of());
     }

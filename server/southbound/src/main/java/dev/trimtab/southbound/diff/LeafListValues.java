@@ -68,6 +68,6 @@ public final class LeafListValues {
     }
 
     public static String text(SchemaNode schema, Object value) {
-return value instanceof Mask ? Mask.TEXT : Notation.plain(schema.type().canonical(value));
+        return value instanceof Mask ? Mask.TEXT : Notation.plain(schema.type().canonical(value));
     }
 }

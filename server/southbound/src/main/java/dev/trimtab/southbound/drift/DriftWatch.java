@@ -407,8 +407,8 @@ public final class DriftWatch implements Controller {
     public void noteCoverage(Observed.Compared found) {
         context.sent()
                 .confirmed()
-                .ifPresent(given -> coverage =
-                        Coverage.of(given, found, context.policy().isExclusive()));
+                .ifPresent(given ->
+                        coverage = Coverage.of(given, found, context.policy().isExclusive()));
     }
 
     /** Writes the drift that a round has overwritten to the audit log. */
@@ -480,7 +480,6 @@ public final class DriftWatch implements Controller {
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
             case Observed.Compared compared -> {
-                
                 Predicate<Edit> counts = edit -> Drift.keepsHold(edit, now, hold.isNewer(now));
                 int differences =
                         show(compared, context.report().doubts(), counts).count();

@@ -359,7 +359,7 @@ final class DeviceDriver implements Driver {
             hold.afterMigration(); // the new model may see what an import skipped
         }
         evidence.note(plan, context.state(), () -> goal.changes(context));
-        if (plan.restoration().releasesExclusive(context.state(), goal,  () -> goal.changes(context))) {
+        if (plan.restoration().releasesExclusive(context.state(), goal, () -> goal.changes(context))) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
         }
         context.lateSets().alter(plan.restoration()::withoutReleased);

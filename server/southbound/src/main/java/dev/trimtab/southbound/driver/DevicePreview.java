@@ -154,8 +154,10 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
                         .filter(_ -> conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
-            case ORDER -> Stream.of("! " + node.path() + " has another order on the device")
-                                .filter(_ -> !conflicts.contains(node) && plan.restoration().drifted().contains(node.path()));
+            case ORDER ->
+                Stream.of("! " + node.path() + " has another order on the device")
+                        .filter(_ -> !conflicts.contains(node)
+                                && plan.restoration().drifted().contains(node.path()));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
         int count = all.size();
@@ -178,7 +180,15 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         Path path = node.path();
         if (node.kind() == Kind.ORDER) {
             return new BackendPreview.Conflict(
-                    path, order(path, node.text().lines().map(Path::parse).filter(entry -> !Nodes.at(plan.to(), entry).isEmpty())), order(path, present), order(path, plan.to()));
+                    path,
+                    order(
+                            path,
+                            node.text()
+                                    .lines()
+                                    .map(Path::parse)
+                                    .filter(entry -> !Nodes.at(plan.to(), entry).isEmpty())),
+                    order(path, present),
+                    order(path, plan.to()));
         }
         return new BackendPreview.Conflict(
                 path,
@@ -188,13 +198,18 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     }
 
     private String order(Path list, TargetSnapshot configuration) {
-        return order(list, Nodes.at(configuration, list).stream().map(entry -> entry.instance().path()));
+        return order(
+                list,
+                Nodes.at(configuration, list).stream()
+                        .map(entry -> entry.instance().path()));
     }
 
     /** The keys of a list's first entries, as JSON. */
     private String order(Path list, Stream<Path> entries) {
         ArrayNode keys = JsonNodeFactory.instance.arrayNode();
-        entries.limit(LINES_MAX).forEach(entry -> keys.add(String.join(" ", entry.elements().getLast().keys().values())));
+        entries.limit(LINES_MAX)
+                .forEach(entry -> keys.add(
+                        String.join(" ", entry.elements().getLast().keys().values())));
         return shown(list, keys.toString());
     }
 
@@ -207,9 +222,15 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                 + (Nodes.isEntity(PathResolver.logged(present.model(), node.path()))
                                         ? "; it is written whole"
                                         : "");
-                    case ORDER -> " has another order on the device" + (plan.restoration().restored().stream().anyMatch(back -> back.path().equals(node.path())) ? "" : "; it gets the configured one")
-                            + ": " + values.device() + " becomes " + values.next();
-                    case UNKNOWN -> !node.text().isEmpty()
+                    case ORDER ->
+                        " has another order on the device"
+                                + (plan.restoration().restored().stream()
+                                                .anyMatch(back -> back.path().equals(node.path()))
+                                        ? ""
+                                        : "; it gets the configured one")
+                                + ": " + values.device() + " becomes " + values.next();
+                    case UNKNOWN ->
+                        !node.text().isEmpty()
                                 ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
                                 : values.configured() == null
                                         ? " cannot be saved, so an undo will leave it as it is"
@@ -279,7 +300,10 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 return "~ " + node.path() + " gets the order that it had on the device";
             }
             if (node.kind() == Kind.ABSENT) {
-                return "- " + node.path() + " was missing on the device, and is left out";
+                return plan.change().updates().stream()
+                                .anyMatch(rest -> rest.path().equals(node.path()))
+                        ? "! " + node.path() + " was missing on the device; the values of others in it stay"
+                        : "- " + node.path() + " was missing on the device, and is left out";
             }
             return node.kind() == Kind.ENTRY || Nodes.json(present, node.path()).equals(Optional.of(node.text()))
                     ? "= " + node.path() + " stays on the device"

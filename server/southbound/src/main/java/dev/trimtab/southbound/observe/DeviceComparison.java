@@ -59,10 +59,22 @@ public final class DeviceComparison {
     /** How much of a device is read, and what the configuration of others means. */
     public enum Scope {
         /** The top nodes in which we have, or had, something. */
-        OURS,
-        WHOLE,
+        OURS(false, false),
+
+        /** All of a device that may never have got the configuration. */
+        HELD(true, false),
+
         /** All of it, and whatever others have configured is a difference. */
-        EXCLUSIVE
+        EXCLUSIVE(false, true),
+        HELD_EXCLUSIVE(true, true);
+
+        private final boolean isHeld;
+        private final boolean isExclusive;
+
+        Scope(boolean isHeld, boolean isExclusive) {
+            this.isHeld = isHeld;
+            this.isExclusive = isExclusive;
+        }
     }
 
     /** Only a drift check has a {@code last} comparison. */
@@ -101,8 +113,8 @@ public final class DeviceComparison {
             }
         }
         PresentTree present = reads.decode(given.model(), answer, given.root());
-        // A device that has only nodes of other modules may be another one, so it does not count as empty while it is held.
-        if (!(scope == Scope.OURS ? reads.isUnderstood(present) : present.isUnderstood())) {
+        // A held device that has only nodes of other modules may be another one, so it does not count as empty.
+        if (!(scope.isHeld ? present.isUnderstood() : reads.isUnderstood(present))) {
             return new Observed.Unknown(
                     Cause.NOT_UNDERSTOOD,
                     "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
@@ -110,7 +122,7 @@ public final class DeviceComparison {
         var check = new DeviceComparison(state, given, present);
         Observed.Compared result = check.result(state, reads, scope, claims, ours, deleted);
         if (last != null && inputs != null && check.isRepeatable) {
-            last.keep(given, claims, inputs, result, scope == Scope.EXCLUSIVE);
+            last.keep(given, claims, inputs, result, scope.isExclusive);
         }
         return result;
     }
@@ -143,27 +155,27 @@ public final class DeviceComparison {
         var extra = new Additions(given.model(), ours, present, reads.areExact());
         List<Edit.Delete> others = extra.ofOthersAnywhere(memory);
         Set<Path> returned = new HashSet<>();
-        if (scope != Scope.EXCLUSIVE) {
+        if (!scope.isExclusive) {
             others.stream().filter(this::displacesOurs).forEach(edits::add);
             returned.addAll(addReturned(deleted, extra));
             returned.addAll(
                     addOverriddenDefaults(others, state.records().imports().paths()));
         }
         var hashed = new HashedLeaves(reads.habits(), settings);
-        if (scope == Scope.EXCLUSIVE) {
+        if (scope.isExclusive) {
             // No import can take a masked password.
             addAdditions(others, added -> settings.isStrict(added.path()) || !isMasked(added, hashed));
         } else {
             addAdditions(extra.ofOthers(Path.ROOT, memory), added -> settings.isStrict(added.path()));
         }
-        Set<Path> leftovers = addLeftovers(comparison, ours.subList(1, ours.size()), state.records().prior());
+        Set<Path> leftovers = addLeftovers(
+                comparison, ours.subList(1, ours.size()), state.records().prior());
         leftovers.addAll(withoutPasswords(hashed));
         forgetShown();
-        isRepeatable = edits.isEmpty() && (scope != Scope.EXCLUSIVE || others.isEmpty());
+        isRepeatable = edits.isEmpty() && (!scope.isExclusive || others.isEmpty());
         edits.removeIf(state::isEnvironment);
-        boolean deletesMost = scope == Scope.EXCLUSIVE
-                && deletesMost(others, given)
-                && deletesMost(others, state.withLaterChanges(given));
+        boolean deletesMost =
+                scope.isExclusive && deletesMost(others, given) && deletesMost(others, state.withLaterChanges(given));
         return new Observed.Compared(
                 edits,
                 List.of(),
@@ -177,7 +189,7 @@ public final class DeviceComparison {
                 others,
                 unknown.isEmpty()
                         && !hidesPassword()
-                        && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()),
+                        && (!scope.isExclusive || present.foreign().isEmpty()),
                 deletesMost,
                 deletesMost ? Observed.Compared.tooManyDeletes(given.target()) : deactivated());
     }
@@ -273,11 +285,14 @@ public final class DeviceComparison {
     private Set<Path> addLeftovers(Comparison comparison, List<TargetSnapshot> late, PriorValues prior) {
         Set<Path> paths = new HashSet<>();
         for (TargetSnapshot one : late) {
-Map<NodeKey, PriorValues.Saved> saved = prior.read();
+            Map<NodeKey, PriorValues.Saved> saved = prior.read();
             StaleNodes.of(one, given, Path.ROOT).stream()
                     .flatMap(node -> comparison.leftovers(one, node))
-                    .filter(node -> !PriorValues.hadBefore(saved, node.instance().path(), JsonWriter.text(node.instance().schema(), node.node())))
-.filter(node -> paths.add(node.instance().path()))
+                    .filter(node -> !PriorValues.hadBefore(
+                            saved,
+                            node.instance().path(),
+                            JsonWriter.text(node.instance().schema(), node.node())))
+                    .filter(node -> paths.add(node.instance().path()))
                     .forEach(node -> edits.add(new Edit.Delete(
                             node.instance().path(),
                             JsonWriter.text(node.instance().schema(), node.node()))));

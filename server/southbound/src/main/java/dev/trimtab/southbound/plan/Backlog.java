@@ -75,7 +75,9 @@ public final class Backlog {
             @Nullable TargetSnapshot newest,
             boolean incomplete,
             boolean whole,
-            @Nullable Principal requester, boolean isForced, boolean isRequestLast) {
+            @Nullable Principal requester,
+            boolean isForced,
+            boolean isRequestLast) {
         public Waiting(
                 List<Step> steps,
                 @Nullable TargetSnapshot newest,
@@ -97,7 +99,11 @@ public final class Backlog {
                             .toList(),
                     last,
                     incomplete,
-                    whole, requester, isForced, isRequestLast); }
+                    whole,
+                    requester,
+                    isForced,
+                    isRequestLast);
+        }
     }
 
     /**
@@ -178,7 +184,9 @@ public final class Backlog {
                 newest,
                 forgotten != null,
                 asked > answered,
-                requested > answered ? requester : null, isForced, requested > answered && isRequestLast);
+                requested > answered ? requester : null,
+                isForced,
+                requested > answered && isRequestLast);
     }
 
     /** The backend has refused what was sent. A user's correction in it is tried again only until the next change, which it must not block. */

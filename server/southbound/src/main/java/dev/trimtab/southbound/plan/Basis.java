@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param strictPaths where the change deletes what others have added
  */
 public record Basis(
-        List<TargetSnapshot> sent, List<TargetSnapshot> late,
+        List<TargetSnapshot> sent,
+        List<TargetSnapshot> late,
         Optional<TargetSnapshot> confirmed,
         Claims claims,
         PriorValues prior,

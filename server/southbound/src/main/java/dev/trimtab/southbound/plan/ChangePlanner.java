@@ -60,7 +60,9 @@ public record ChangePlanner(DeliveryState state, long term) {
             throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
         var basis = new Basis(
-                route.sent(state), state.sent().unanswered().stream().map(LateSets.Request::sent).toList(), state.sent().confirmed(),
+                route.sent(state),
+                state.sent().unanswered().stream().map(LateSets.Request::sent).toList(),
+                state.sent().confirmed(),
                 claims,
                 state.records().prior(),
                 state.memory(),

@@ -36,13 +36,14 @@ import org.jspecify.annotations.Nullable;
 /** Plans one change of a device, for delivery or for a preview. The plan depends only on the state and on what the device shows. */
 public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     /** Compares the device with a configuration, and with the imports that have followed it: those count as delivered. */
-    public Observed observe(TargetSnapshot configuration, boolean isWhole, @Nullable LastComparison last) {
-        Scope shared = isWhole ? Scope.WHOLE : Scope.OURS;
+    public Observed observe(TargetSnapshot configuration, boolean isHeld, @Nullable LastComparison last) {
+        Scope shared = isHeld ? Scope.HELD : Scope.OURS;
+        Scope exclusive = isHeld ? Scope.HELD_EXCLUSIVE : Scope.EXCLUSIVE;
         return DeviceComparison.of(
                 state,
                 state.withImports(configuration),
                 reads,
-                state.policy().isExclusive() ? Scope.EXCLUSIVE : shared,
+                state.policy().isExclusive() ? exclusive : shared,
                 last);
     }
 
@@ -122,7 +123,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
 
     /** Adds what the repair of a late Set overwrites. A secret that it deletes cannot be told from a colleague's. */
     private List<Edit> withRepairs(List<Edit> drift, Goal goal, Plan plan) {
-        if (goal.followsSteps() || state.sent().late().isEmpty() || state.policy().writesUnread()) {
+        if (goal.followsSteps()
+                || state.sent().late().isEmpty()
+                || state.policy().writesUnread()) {
             return drift;
         }
         Map<Path, Edit> all = new LinkedHashMap<>();
@@ -133,12 +136,16 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 .filter(edit -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, edit.path())))
                 .forEach(edit -> all.putIfAbsent(edit.path(), edit));
         List<Path> secrets = plan.removed().stream()
-                .filter(path -> Nodes.instance(goal.to().model(), path).filter(reads.hashed(state.policy())::contains).isPresent()
-                        && state.sent().snapshots().stream().allMatch(one -> Nodes.at(one, path).isEmpty()))
+                .filter(path -> Nodes.instance(goal.to().model(), path)
+                                .filter(reads.hashed(state.policy())::contains)
+                                .isPresent()
+                        && state.sent().snapshots().stream()
+                                .allMatch(one -> Nodes.at(one, path).isEmpty()))
                 .toList();
         reads.optional(() -> reads.at(secrets, goal.to()))
-                .ifPresent(present -> secrets.forEach(path -> present.json(goal.to().model(), path)
-                        .ifPresent(json -> all.putIfAbsent(path, new Edit.Delete(path, json)))));
+                .ifPresent(present ->
+                        secrets.forEach(path -> present.json(goal.to().model(), path)
+                                .ifPresent(json -> all.putIfAbsent(path, new Edit.Delete(path, json)))));
         return List.copyOf(all.values());
     }
 

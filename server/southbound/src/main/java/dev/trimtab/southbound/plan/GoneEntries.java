@@ -78,7 +78,8 @@ final class GoneEntries {
         List<Path> gone = ChangedPaths.outermost(
                 isUnread
                         ? unseen.stream()
-                                .filter(entry -> state.policy().correctsDrift() && !Nodes.at(configuration, entry).isEmpty())
+                                .filter(entry -> state.policy().correctsDrift()
+                                        && !Nodes.at(configuration, entry).isEmpty())
                                 .toList()
                         : written.stream()
                                 .flatMap(node -> around(node, plan.from()).stream())
@@ -102,10 +103,12 @@ final class GoneEntries {
         List<Node> nodes = new ArrayList<>();
         for (Path entry : entries) {
             nodes.add(new Node(entry, Kind.ABSENT));
-            if (UserOrder.isEntry(PathResolver.logged(configuration.model(), entry)) && !Nodes.at(configuration, entry).isEmpty()) {
+            if (UserOrder.isEntry(PathResolver.logged(configuration.model(), entry))
+                    && !Nodes.at(configuration, entry).isEmpty()) {
                 Path list = Nodes.list(entry);
                 reads.ofList(PathResolver.logged(configuration.model(), list), configuration)
-                        .ifPresent(present -> nodes.add(ChangedNodes.order(Nodes.with(configuration, present.tree()), list, entry)));
+                        .ifPresent(present ->
+                                nodes.add(ChangedNodes.order(Nodes.with(configuration, present.tree()), list, entry)));
             }
         }
         return nodes;
@@ -113,9 +116,18 @@ final class GoneEntries {
 
     /** Whether a saved value stays away, since somebody has deleted its entry or chosen another case. */
     boolean keepsAway(Path node, TargetSnapshot intended, List<TargetSnapshot> all) {
-        List<TargetSnapshot> sent = all.stream().filter(one -> one.model().equals(intended.model())).toList();
+        List<TargetSnapshot> sent =
+                all.stream().filter(one -> one.model().equals(intended.model())).toList();
         return sent.stream().anyMatch(one -> around(node, List.of(one)).isPresent())
                 || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
+    }
+
+    /** Whether a node is such an entry, or is in one. */
+    boolean contains(Instance node, List<TargetSnapshot> sent) {
+        boolean wasSent = !sent.isEmpty()
+                && sent.stream().allMatch(one -> one.read(node.id()).isPresent());
+        return (wasSent && Nodes.isEntity(node) && isGone(node, sent.getLast()))
+                || around(node.path(), sent).isPresent();
     }
 
     /** The outermost entry around a node that all of some configurations have, and that the device is known to lack. */

@@ -23,7 +23,9 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
     /** The state without the late Sets of which the device shows nothing. One that cannot be ruled out stays. */
     DeliveryState withoutUnseen() {
         TargetSnapshot confirmed = state.sent().confirmed().orElse(null);
-        return confirmed == null || state.sent().late().isEmpty() || state.policy().writesUnread()
+        return confirmed == null
+                        || state.sent().late().isEmpty()
+                        || state.policy().writesUnread()
                 ? state
                 : state.keepingLate(late -> !late.model().equals(confirmed.model()) || mayShow(late, confirmed));
     }
@@ -34,12 +36,15 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
         if (places.isEmpty()) {
             return false;
         }
-        PresentTree present = reads.optional(() -> reads.at(places, confirmed)).filter(reads::isUnderstood).orElse(null);
+        PresentTree present = reads.optional(() -> reads.at(places, confirmed))
+                .filter(reads::isUnderstood)
+                .orElse(null);
         if (present == null) {
             return true;
         }
         TargetSnapshot shown = Nodes.with(confirmed, present.tree());
-        var found = new AtomicBoolean(places.stream().anyMatch(place -> place.hasWildcard() || hasItsOrder(place, late, confirmed, shown)));
+        var found = new AtomicBoolean(
+                places.stream().anyMatch(place -> place.hasWildcard() || hasItsOrder(place, late, confirmed, shown)));
         new ChangedNodes(confirmed, late, places, _ -> false).walk(at -> {
             if (mayShow(at, late, present, shown)) {
                 found.set(true);
@@ -54,26 +59,43 @@ record LateArrivals(DeliveryState state, DeviceReads reads) {
         NormalizedNode sent = late.read(at.id()).orElse(null);
         boolean isShown = shown.read(at.id()).isPresent();
         if (sent == null) {
-            return !isShown && state.sent().unanswered().stream().filter(one -> one.sent().revision().equals(late.revision())).flatMap(one -> one.deletes().stream()).anyMatch(deleted -> Nodes.overlap(deleted, path));
+            return !isShown
+                    && state.sent().unanswered().stream()
+                            .filter(one -> one.sent().revision().equals(late.revision()))
+                            .flatMap(one -> one.deletes().stream())
+                            .anyMatch(deleted -> Nodes.overlap(deleted, path));
         }
-        if (PriorValues.hadBefore(state.records().prior().read(), path, present.json(late.model(), path).orElse(""))) {
+        if (PriorValues.hadBefore(
+                state.records().prior().read(),
+                path,
+                present.json(late.model(), path).orElse(""))) {
             return false;
         }
         if (!Nodes.isValue(at.schema())) {
-            return sent.equals(shown.read(at.id()).orElse(null)) || (isShown && Nodes.leaves(sent) <= at.schema().keys().size());
+            return sent.equals(shown.read(at.id()).orElse(null))
+                    || (isShown && Nodes.leaves(sent) <= at.schema().keys().size());
         }
         if (reads.hashed(state.policy()).contains(at)) {
-            return !isShown || !state.memory().knows(DeviceMemory.Kind.HASHED, path, present.json(late.model(), path).orElse(null));
+            return !isShown
+                    || !state.memory()
+                            .knows(
+                                    DeviceMemory.Kind.HASHED,
+                                    path,
+                                    present.json(late.model(), path).orElse(null));
         }
         return isShown
                 ? ChangedNodes.agree(late, shown, at)
                 : Nodes.isDefault(at.schema(), sent) || state.memory().hides(path) || present.isUnreadable(path);
     }
 
-    
-
-    private static boolean hasItsOrder(Path place, TargetSnapshot late, TargetSnapshot confirmed, TargetSnapshot shown) {
+    private static boolean hasItsOrder(
+            Path place, TargetSnapshot late, TargetSnapshot confirmed, TargetSnapshot shown) {
         return Nodes.instance(late.model(), place).filter(UserOrder::isList).isPresent()
-                && UserOrder.isOther(Nodes.at(shown, place), ChangedNodes.order(confirmed, place, place).text().lines().toList());
+                && UserOrder.isOther(
+                        Nodes.at(shown, place),
+                        ChangedNodes.order(confirmed, place, place)
+                                .text()
+                                .lines()
+                                .toList());
     }
 }

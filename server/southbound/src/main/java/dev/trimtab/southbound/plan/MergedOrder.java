@@ -77,7 +77,7 @@ final class MergedOrder {
 
     /** Entries that others have added since come behind it where they can. */
     private int ahead(NodeKey entry, Position earlier, int atLeast) throws BackendRefusedException {
- int ahead = atLeast;
+        int ahead = atLeast;
         for (int i = 0; i < earlier.others().size(); i++) {
             Integer rank = ranks.get(earlier.others().get(i));
             if (rank != null && i < earlier.index()) {

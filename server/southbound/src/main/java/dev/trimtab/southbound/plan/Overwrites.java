@@ -242,39 +242,52 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         BiPredicate<Instance, Path> note = (at, cause) -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST && isRendered.test(at.path());
-            boolean isOurs = sent.stream().anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));
+            boolean isOurs = sent.stream()
+                    .anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));
             if (isOurs || isMerged || !Nodes.isValue(at.schema())) {
                 return true;
             }
             NormalizedNode value = shown.read(at.id()).orElse(null);
             if (hashed().isPassword(at)) {
-                if (value != null && !state.memory().knows(DeviceMemory.Kind.HASHED, at.path(), JsonWriter.text(at.schema(), value))) {
+                if (value != null
+                        && !state.memory()
+                                .knows(DeviceMemory.Kind.HASHED, at.path(), JsonWriter.text(at.schema(), value))) {
                     nodes.put(at.path(), new Node(at.path(), Kind.UNKNOWN));
                 }
             } else if (value == null ? isLost(at, present, sent) : !Nodes.isDefault(at.schema(), value)) {
-ChangedNodes.describe(shown, at, cause, nodes);
+                ChangedNodes.describe(shown, at, cause, nodes);
             }
             return true;
         };
         Map<Path, Path> lists = new LinkedHashMap<>();
-        changed.places().stream().filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place))).forEach(list -> lists.put(list, list));
+        changed.places().stream()
+                .filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place)))
+                .forEach(list -> lists.put(list, list));
         var gone = new GoneEntries(state, reads);
         changed.walk(at -> {
             List<Path> displaced = changed.after().read(at.id()).stream()
                     .flatMap(_ -> Nodes.otherCases(intended.model(), at).stream())
                     .map(Instance::path)
                     .toList();
-            new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false).walk(other -> note.test(other, at.path()));
-            if (state.policy().readsBack() && changed.after().read(at.id()).isPresent() && Route.haveModel(sent, intended)) {
-                gone.around(at.path(), sent).ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT, "", at.path())));
+            new ChangedNodes(Nodes.empty(intended), shown, displaced, _ -> false)
+                    .walk(other -> note.test(other, at.path()));
+            if (state.policy().readsBack()
+                    && changed.after().read(at.id()).isPresent()
+                    && Route.haveModel(sent, intended)) {
+                gone.around(at.path(), sent)
+                        .ifPresent(entry -> nodes.put(entry, new Node(entry, Kind.ABSENT, "", at.path())));
             }
             if (UserOrder.isEntry(at)) {
                 lists.putIfAbsent(Nodes.list(at.path()), at.path());
             }
             return note.test(at, at.path());
         });
-        Stream<Node> orders = lists.entrySet().stream().map(list -> ChangedNodes.order(shown, list.getKey(), list.getValue()))
-                .filter(order -> sent.stream().allMatch(one -> UserOrder.isOther(Nodes.at(one, order.path()), order.text().lines().toList())));
+        Stream<Node> orders = lists.entrySet().stream()
+                .map(list -> ChangedNodes.order(shown, list.getKey(), list.getValue()))
+                .filter(order -> sent.stream()
+                        .allMatch(one -> UserOrder.isOther(
+                                Nodes.at(one, order.path()),
+                                order.text().lines().toList())));
         return Stream.concat(nodes.values().stream(), orders);
     }
 
@@ -282,7 +295,10 @@ ChangedNodes.describe(shown, at, cause, nodes);
     private boolean isLost(Instance at, PresentTree present, List<TargetSnapshot> sent) {
         return state.policy().readsBack()
                 && !isUnknown(at, present, sent)
-                && sent.stream().allMatch(one -> one.read(at.id()).filter(node -> !Nodes.isDefault(at.schema(), node)).isPresent());
+                && sent.stream()
+                        .allMatch(one -> one.read(at.id())
+                                .filter(node -> !Nodes.isDefault(at.schema(), node))
+                                .isPresent());
     }
 
     /** The configured passwords that the device shows neither as they were sent, nor as it did afterwards. They must not be stored. */

@@ -116,8 +116,11 @@ public final class OwnDeletes {
      */
     void requireNoPartialRule(Set<Path> unwanted) throws BackendRefusedException, BackendUnavailableException {
         Set<Path> rules = new LinkedHashSet<>();
-for (Path leaf : needed) {
-            Path rule = Nodes.entityAround(intended.model(), leaf).filter(UserOrder::isEntry).map(Instance::path).orElse(null);
+        for (Path leaf : needed) {
+            Path rule = Nodes.entityAround(intended.model(), leaf)
+                    .filter(UserOrder::isEntry)
+                    .map(Instance::path)
+                    .orElse(null);
             if (rule != null
                     && !ChangedPaths.isWithin(rule, unwanted)
                     && !ChangedPaths.isWithin(rule, paths)
@@ -127,9 +130,10 @@ for (Path leaf : needed) {
             }
         }
         if (!rules.isEmpty()) {
-            throw new BackendRefusedException("nothing is sent, since only a part of " + StateReport.listed(List.copyOf(rules))
-                    + " could be deleted: the device has values of others there, or cannot be read. Undo this change, import that with 'trimtab import "
-                    + intended.target() + " --path', and delete it then");
+            throw new BackendRefusedException(
+                    "nothing is sent, since only a part of " + StateReport.listed(List.copyOf(rules))
+                            + " could be deleted: the device has values of others there, or cannot be read. Undo this change, import that with 'trimtab import "
+                            + intended.target() + " --path', and delete it then");
         }
     }
 
@@ -181,7 +185,8 @@ for (Path leaf : needed) {
     }
 
     /** @param others whether somebody else uses a node; null where the backend was not asked yet */
-    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others) throws BackendRefusedException, BackendUnavailableException {
+    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others)
+            throws BackendRefusedException, BackendUnavailableException {
         Instance at = node.instance();
         Path path = at.path();
         if (path.hasWildcard()) {
@@ -202,7 +207,8 @@ for (Path leaf : needed) {
             if (isNeeded && !isTheirs && !at.schema().isKey() && !Nodes.repeatsKey(node)) {
                 needed.add(path);
             }
-            if (!isNeeded && !isTheirs
+            if (!isNeeded
+                    && !isTheirs
                     && !at.schema().isKey()
                     && !Nodes.repeatsKey(node)
                     && !leafLists.isInPlace(path)

@@ -73,8 +73,6 @@ public record Plan(
                 || from().stream().anyMatch(one -> Nodes.at(one, entry).isEmpty());
     }
 
-    
-
     /** The values, orders and deletions of others that it overwrites. */
     public List<Node> conflicts() {
         return restoration.savings().stream().flatMap(this::conflicts).toList();
@@ -86,7 +84,8 @@ public record Plan(
         if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST || at.schema().orderedByUser()) {
             return false;
         }
-        Set<String> shown = LeafListValues.texts(at.schema(), TreeEdits.decode(to().model(), at, node.text())).collect(Collectors.toSet());
+        Set<String> shown = LeafListValues.texts(at.schema(), TreeEdits.decode(to().model(), at, node.text()))
+                .collect(Collectors.toSet());
         Set<String> sent = LeafListValues.sent(at, from());
         Set<String> next = LeafListValues.sent(at, List.of(to()));
         if (next.isEmpty()) {
@@ -101,7 +100,11 @@ public record Plan(
         Set<String> kept = Set.copyOf(entries(to(), order.path()));
         List<String> common = shown.stream().filter(kept::contains).toList();
         return UserOrder.isOther(Nodes.at(to(), order.path()), shown)
-                && from().stream().noneMatch(one -> entries(one, order.path()).stream().filter(Set.copyOf(common)::contains).toList().equals(common));
+                && from().stream()
+                        .noneMatch(one -> entries(one, order.path()).stream()
+                                .filter(Set.copyOf(common)::contains)
+                                .toList()
+                                .equals(common));
     }
 
     private static List<String> entries(TargetSnapshot configuration, Path list) {
@@ -127,7 +130,7 @@ public record Plan(
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
                         case ORDER -> movesOthers(node);
-case ENTRY -> false;
+                        case ENTRY -> false;
                     };
                 });
     }

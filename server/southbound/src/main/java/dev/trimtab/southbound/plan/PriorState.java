@@ -61,7 +61,10 @@ public final class PriorState {
         this.values = new LinkedHashMap<>(basis.prior().read());
         Map<NodeKey, Saved> returned = Maps.filterEntries(
                 values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue()));
-        threatened.putAll(Maps.filterEntries(returned, one -> !covers(intended, one.getKey(), one.getValue()) && basis.late().stream().anyMatch(late -> covers(late, one.getKey(), one.getValue()))));
+        threatened.putAll(Maps.filterEntries(
+                returned,
+                one -> !covers(intended, one.getKey(), one.getValue())
+                        && basis.late().stream().anyMatch(late -> covers(late, one.getKey(), one.getValue()))));
         forget(returned);
         var owned = new OwnedListChanges(basis, intended, values, positions);
         owned.find(places, device);

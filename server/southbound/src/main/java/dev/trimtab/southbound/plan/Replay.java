@@ -120,7 +120,7 @@ public final class Replay {
                         .<Edit>map(node -> new Edit.Delete(node.path(), ""))
                         .toList());
         var gone = new GoneEntries(state, reads);
-restores.values().removeIf(node -> givesWay(node, afterwards, gone));
+        restores.values().removeIf(node -> givesWay(node, afterwards, gone));
     }
 
     /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
@@ -147,12 +147,14 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
     /** Whether a node does not return, since its entry is gone, or another case of its choice or another value has taken its place. */
     private boolean givesWay(Node node, TargetSnapshot afterwards, GoneEntries gone) {
         Instance at = PathResolver.logged(intended.model(), node.path());
-        List<TargetSnapshot> sent = Stream.concat(from.stream(), state.sent().unconfirmed().stream()).toList();
-        return node.kind() != Kind.ABSENT && intended.read(at.id()).isEmpty()
+        List<TargetSnapshot> sent = Stream.concat(from.stream(), state.sent().unconfirmed().stream())
+                .toList();
+        return node.kind() != Kind.ABSENT
+                && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other -> afterwards.read(other.id()).isPresent())
                         || reads.showsOtherCase(at, intended, sent)
-|| (!route.isWhole() && Route.haveModel(from, intended) && gone.around(node.path(), from).filter(entry -> !Nodes.at(intended, entry).isEmpty()).isPresent())
+                        || (!route.isWhole() && Route.haveModel(from, intended) && gone.contains(at, from))
                         || isSetAgain(node, at, sent));
     }
 
@@ -162,9 +164,13 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
                 && !displaced.path().equals(displaced.cause())
                 && reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
                         .map(present -> Nodes.with(intended, present.tree()))
-                        .filter(shown -> shown.read(at.id()).filter(value -> !Nodes.isDefault(at.schema(), value)).isPresent()
+                        .filter(shown -> shown.read(at.id())
+                                        .filter(value -> !Nodes.isDefault(at.schema(), value))
+                                        .isPresent()
                                 && !Nodes.json(shown, at.path()).equals(Optional.of(displaced.text()))
-                                && sent.stream().noneMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at)))
+                                && sent.stream()
+                                        .noneMatch(one -> one.model().equals(intended.model())
+                                                && ChangedNodes.agree(one, shown, at)))
                         .isPresent();
     }
 
@@ -297,7 +303,9 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
                     ? new Node(
                             node.path(),
                             node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE,
-                            node.text(), node.cause()) : node);
+                            node.text(),
+                            node.cause())
+                    : node);
             present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
         }
     }
@@ -306,19 +314,38 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
     private Saving retried(LoggedChange change, Overwrites overwrites, Optional<PresentTree> present) {
         Predicate<Path> isRendered = change.change().rendered();
         List<Node> edited = present.stream()
-                .flatMap(tree -> Stream.ofNullable(named.get(change.revision())).flatMap(all -> all.editedSince(tree, from, isRendered)))
+                .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
+                        .flatMap(all -> all.editedSince(tree, from, isRendered)))
                 .toList();
         List<Node> newer = edited.stream()
-                .filter(node -> !isRendered.test(node.cause()) && overwrites.storable(node).kind() != Kind.UNKNOWN)
+                .filter(node -> !isRendered.test(node.cause())
+                        && overwrites.storable(node).kind() != Kind.UNKNOWN
+                        && !mayBeRestored(node, change))
                 .toList();
         Optional<List<Node>> nodes = saved(change.revision())
-                .map(first -> Stream.concat(first.stream().filter(node -> newer.stream().noneMatch(other -> replaces(other, node))), newer.stream()).toList());
+                .map(first -> Stream.concat(
+                                first.stream().filter(node -> newer.stream().noneMatch(other -> replaces(other, node))),
+                                newer.stream())
+                        .toList());
         return new Saving(change, nodes, edited, nodes.isPresent() && !newer.isEmpty());
+    }
+
+    /** Whether the device may have a node like this from the first try of an undo. */
+    private boolean mayBeRestored(Node node, LoggedChange change) {
+        Revision undone = change.lineage().undone();
+        return change.lineage().isUndo()
+                && (undone.equals(Revision.NONE)
+                        || saved(undone).stream()
+                                .flatMap(List::stream)
+                                .anyMatch(back -> back.path().equals(node.path())
+                                        && back.text().equals(node.text())));
     }
 
     private static boolean replaces(Node newer, Node saved) {
         return newer.path().equals(saved.path())
-                || (newer.kind() == Kind.VALUE && saved.kind() == Kind.VALUE && newer.cause().equals(saved.cause()))
+                || (newer.kind() == Kind.VALUE
+                        && saved.kind() == Kind.VALUE
+                        && newer.cause().equals(saved.cause()))
                 || (newer.kind() == Kind.ABSENT && Nodes.isWithin(saved.path(), newer.path()));
     }
 
@@ -328,12 +355,21 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
         List<Node> saved = saving.nodes().orElse(List.of());
         List<Node> orders = restores.values().stream()
                 .filter(node -> node.kind() == Kind.ORDER
-                        && UserOrder.isOther(Nodes.at(shown, node.path()), node.text().lines().toList())
+                        && UserOrder.isOther(
+                                Nodes.at(shown, node.path()),
+                                node.text().lines().toList())
                         && saved.stream().noneMatch(other -> other.path().equals(node.path())))
                 .map(node -> ChangedNodes.order(shown, node.path(), node.cause()))
                 .toList();
         if (saving.isNew() && saving.nodes().isPresent() && !orders.isEmpty()) {
-            savings.put(undo.revision(), new Saving(undo, Optional.of(Stream.concat(saved.stream(), orders.stream()).toList()), saving.named(), true));
+            savings.put(
+                    undo.revision(),
+                    new Saving(
+                            undo,
+                            Optional.of(Stream.concat(saved.stream(), orders.stream())
+                                    .toList()),
+                            saving.named(),
+                            true));
         }
     }
 
@@ -365,10 +401,13 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
 
     /** A later change wins over a restore. Returns the restores that it ends. */
     private Map<Path, Node> cover(ChangedNodes changed) {
-        Map<Path, Node> covered =
-                new LinkedHashMap<>(Maps.filterValues(restores, node -> changed.contains(node.cause()) || (node.kind() == Kind.VALUE && changed.contains(node.path()))));
+        Map<Path, Node> covered = new LinkedHashMap<>(Maps.filterValues(
+                restores,
+                node -> changed.contains(node.cause())
+                        || (node.kind() == Kind.VALUE && changed.contains(node.path()))));
         restores.keySet().removeAll(covered.keySet());
-        covered.replaceAll((path, node) -> changed.contains(node.cause()) ? node : new Node(path, node.kind(), node.text(), path));
+        covered.replaceAll(
+                (path, node) -> changed.contains(node.cause()) ? node : new Node(path, node.kind(), node.text(), path));
         return covered;
     }
 
@@ -440,16 +479,24 @@ restores.values().removeIf(node -> givesWay(node, afterwards, gone));
             return node;
         }
         String parent = NodeKey.of(node.path()).parent();
-Set<String> sent = LeafListValues.sent(at, state.sent().confirmed().stream().toList());
+        Set<String> sent =
+                LeafListValues.sent(at, state.sent().confirmed().stream().toList());
         List<?> claimed = intended.read(at.id()).stream()
                 .flatMap(LeafListValues::values)
-.filter(value -> !(value instanceof Mask) && claims.winner(NodeKey.ofValue(parent, at.schema(), at.schema().type().canonical(value))) != null && !sent.contains(LeafListValues.text(at.schema(), value)))
+                .filter(value -> !(value instanceof Mask)
+                        && claims.winner(NodeKey.ofValue(
+                                        parent, at.schema(), at.schema().type().canonical(value)))
+                                != null
+                        && !sent.contains(LeafListValues.text(at.schema(), value)))
                 .toList();
         if (claimed.isEmpty()) {
             return node;
         }
-        Stream<?> earlier = node.kind() == Kind.VALUE ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text())) : Stream.empty();
-        NormalizedNode all = LeafLists.node(at.schema(), Stream.concat(earlier, claimed.stream()).distinct().toList());
+        Stream<?> earlier = node.kind() == Kind.VALUE
+                ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text()))
+                : Stream.empty();
+        NormalizedNode all = LeafLists.node(
+                at.schema(), Stream.concat(earlier, claimed.stream()).distinct().toList());
         return new Node(node.path(), Kind.VALUE, JsonWriter.text(at.schema(), all), node.cause());
     }
 
@@ -467,7 +514,7 @@ Set<String> sent = LeafListValues.sent(at, state.sent().confirmed().stream().toL
     public Restoration result(Claims claims, boolean isWhole, boolean writesOldValues) {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
-.map(node -> withClaimedValues(node, claims))
+                .map(node -> withClaimedValues(node, claims))
                 .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN))
                 .toList();
         boolean isMoved = !wanted.isEmpty()

@@ -127,8 +127,7 @@ public record Restoration(
             named.add(new Replay.Saving(
                     last.change(),
                     last.nodes(),
-                    Stream.concat(last.named().stream(), overwritten.stream())
-                            .toList(),
+                    Stream.concat(last.named().stream(), overwritten.stream()).toList(),
                     last.isNew()));
         }
         return new Restoration(whole, rest, released, unrestored, drifted, named, hasImport);
@@ -144,7 +143,8 @@ public record Restoration(
                 && !goal.waiting().isRequestLast()
                 && changes.get().stream()
                         .anyMatch(one -> one.lineage().isUndo()
-                                && (one.isImportAt(state.id()) || one.lineage().undone().equals(Revision.NONE)));
+                                && (one.isImportAt(state.id())
+                                        || one.lineage().undone().equals(Revision.NONE)));
     }
 
     /** The same for a backend that counts as having the start of the route. */

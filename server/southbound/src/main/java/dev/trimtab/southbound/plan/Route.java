@@ -74,7 +74,11 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
     /** The sent configurations as they were, with those of the late Sets that this route repairs. */
     List<TargetSnapshot> sent(DeliveryState state) {
         Set<Revision> repaired = from.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());
-        return distinct(state.sent().snapshots(), state.sent().late().stream().filter(late -> repaired.contains(late.revision())).toList());
+        return distinct(
+                state.sent().snapshots(),
+                state.sent().late().stream()
+                        .filter(late -> repaired.contains(late.revision()))
+                        .toList());
     }
 
     static List<TargetSnapshot> allSent(DeliveryState state) {

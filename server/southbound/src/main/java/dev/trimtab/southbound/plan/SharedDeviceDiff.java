@@ -109,9 +109,8 @@ public final class SharedDeviceDiff {
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
         this.intended = leafLists.addTo(intended, places, hasFrom);
-        this.unwritten =
-                withoutAttributed(Nodes.edited(
- hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())), leafLists.unread()));
+        this.unwritten = withoutAttributed(Nodes.edited(
+                hasFrom ? this.intended : Nodes.edited(this.intended, hashed(basis.memory())), leafLists.unread()));
         this.cleared = prior.unwanted();
         if (!hasFrom) {
             unwanted.addAll(unwanted(basis));
@@ -125,7 +124,7 @@ public final class SharedDeviceDiff {
             deletes.add(place);
         }
         deletes.requireNoPartialRule(unwanted);
-deleted.addAll(deletes.paths());
+        deleted.addAll(deletes.paths());
         deleted.addAll(unwanted);
         for (Path place : places) {
             add(place);

@@ -185,7 +185,8 @@ public final class SharedLeafLists {
 
     private static BackendRefusedException cannotChange(Instance list, BackendRefusedException read) {
         return new BackendRefusedException(
-                "the values of " + list.path() + " cannot be changed: the device does not tell which others it has (" + read.getMessage()
+                "the values of " + list.path() + " cannot be changed: the device does not tell which others it has ("
+                        + read.getMessage()
                         + "). It is tried again each minute. A device that nobody else configures needs no read with connection/exclusive on and read-back off");
     }
 
@@ -273,7 +274,8 @@ public final class SharedLeafLists {
     }
 
     /** The values by others in a leaf-list that we delete. Empty if the device does not return them, unless only services had values in it. */
-    Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendRefusedException, BackendUnavailableException {
+    Optional<NormalizedNode> rest(Instance list, LoadedModel model)
+            throws BackendRefusedException, BackendUnavailableException {
         try {
             Optional<NormalizedNode> theirs =
                     PresentTree.of(model, device.at(list), null).tree().readNode(list.id());
@@ -282,7 +284,8 @@ public final class SharedLeafLists {
         } catch (BackendRefusedException e) {
             boolean wasShared = from.stream()
                     .anyMatch(one -> OwnedListChanges.claims(one)
-                            .filter(claims -> Nodes.at(one, list.path()).stream().anyMatch(ours -> isShared(ours, claims)))
+                            .filter(claims ->
+                                    Nodes.at(one, list.path()).stream().anyMatch(ours -> isShared(ours, claims)))
                             .isPresent());
             if (wasShared) {
                 throw cannotChange(list, e);

@@ -43,9 +43,14 @@ public record DeliveryState(
             Optional<TargetSnapshot> confirmed,
             List<TargetSnapshot> snapshots,
             List<TargetSnapshot> late,
-            List<TargetSnapshot> due, List<LateSets.Request> unanswered) {
+            List<TargetSnapshot> due,
+            List<LateSets.Request> unanswered) {
         public List<TargetSnapshot> unconfirmed() {
-            return snapshots.stream().filter(one -> confirmed.filter(last -> last.revision().equals(one.revision())).isEmpty()).toList();
+            return snapshots.stream()
+                    .filter(one -> confirmed
+                            .filter(last -> last.revision().equals(one.revision()))
+                            .isEmpty())
+                    .toList();
         }
 
         /** Whether the backend may have got a revision, alone or within a later one. */
@@ -58,7 +63,9 @@ public record DeliveryState(
     public DeliveryState keepingLate(Predicate<TargetSnapshot> isKept) {
         List<TargetSnapshot> late = sent.late().stream().filter(isKept).toList();
         Set<Revision> revisions = late.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());
-        List<TargetSnapshot> due = sent.due().stream().filter(one -> revisions.contains(one.revision())).toList();
+        List<TargetSnapshot> due = sent.due().stream()
+                .filter(one -> revisions.contains(one.revision()))
+                .toList();
         var fewer = new Sent(sent.confirmed(), sent.snapshots(), late, due, sent.unanswered());
         return new DeliveryState(id, policy, fewer, history, records, claims, environment);
     }

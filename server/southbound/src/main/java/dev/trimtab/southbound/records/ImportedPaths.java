@@ -51,8 +51,9 @@ public final class ImportedPaths {
 
     /** Forgets the imports that some changes undo. */
     public void release(List<LoggedChange> changes) {
-        update(all -> all.filter(one ->
-                changes.stream().noneMatch(change -> one.revision() > 0 && change.lineage().undone().value() == one.revision())));
+        update(all -> all.filter(one -> changes.stream()
+                .noneMatch(change ->
+                        one.revision() > 0 && change.lineage().undone().value() == one.revision())));
     }
 
     private void update(UnaryOperator<Stream<Import>> change) {

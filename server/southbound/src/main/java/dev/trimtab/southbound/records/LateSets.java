@@ -40,7 +40,11 @@ public final class LateSets {
     }
 
     public synchronized void add(TargetSnapshot sent, BackendChange change) {
-        List<Path> deletes = Stream.concat(Stream.ofNullable(sets.get(sent.revision())).flatMap(earlier -> earlier.deletes().stream()), change.removals()).distinct().toList();
+        List<Path> deletes = Stream.concat(
+                        Stream.ofNullable(sets.get(sent.revision())).flatMap(earlier -> earlier.deletes().stream()),
+                        change.removals())
+                .distinct()
+                .toList();
         sets.put(sent.revision(), new Late(sent, deletes, clock.instant().plus(grace), false));
         if (sets.size() > COUNT_MAX) {
             sets.pollFirstEntry();
@@ -55,7 +59,9 @@ public final class LateSets {
     }
 
     synchronized List<Request> requests() {
-        return sets.values().stream().map(late -> new Request(late.sent(), late.deletes())).toList();
+        return sets.values().stream()
+                .map(late -> new Request(late.sent(), late.deletes()))
+                .toList();
     }
 
     /** The Sets that are due for repair. */
@@ -65,12 +71,14 @@ public final class LateSets {
 
     /** The backend has confirmed a change that repairs all that were due at {@code planned}. */
     public synchronized void repaired(Instant planned) {
-        sets.replaceAll((_, late) -> late.due().isAfter(planned) ? late : new Late(late.sent(), late.deletes(), late.due(), true));
+        sets.replaceAll((_, late) ->
+                late.due().isAfter(planned) ? late : new Late(late.sent(), late.deletes(), late.due(), true));
     }
 
     /** Takes nodes out that the server has given up, so that no repair deletes them. */
     public synchronized void alter(UnaryOperator<TargetSnapshot> change) {
-        sets.replaceAll((_, late) -> new Late(change.apply(late.sent()), late.deletes(), late.due(), late.isRepaired()));
+        sets.replaceAll(
+                (_, late) -> new Late(change.apply(late.sent()), late.deletes(), late.due(), late.isRepaired()));
     }
 
     /** Whether one may still overwrite something of this revision. */

@@ -45,6 +45,7 @@ class DeliveryCheckTest {
             CHOICE          | REPORT | false | change clock/city=u, colleague clock/utc/offset=c, undo 1, import, undo 2
             READABLE_SECRET | REPORT | false | service access/admin[.=s], refusal, correct, failed_read, timer
             ORDERED_LIST    | CORRECT | false | change rule[a]/action=drop, failed_read, undo 1
+            ORDERED_LIST    | REPORT | false | service rule[s]/action=log, change rule[a]/action=drop, colleague -rule[a], undo 2
             LIST            | REPORT | true  | import, colleague port[b]/mtu=1400, undo 1, undo 2, correct
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
@@ -54,12 +55,16 @@ class DeliveryCheckTest {
 
     @Test
     void ruleIsNotDeletedInPart() {
-        assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change -rule[a]")).contains("only a part of /box/rule[name=a]").endsWith("\n");
+        assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change -rule[a]"))
+                .contains("only a part of /box/rule[name=a]")
+                .endsWith("\n");
     }
 
     @Test
     void retrySavesWhatAColleagueHasEditedSinceTheFirstTry() {
-        assertThat(story(Shape.LEAF, "lost_answer, change motd=u, colleague motd=c, timer, undo 1")).contains("/box/motd \"c\" returns").endsWith("\n");
+        assertThat(story(Shape.LEAF, "lost_answer, change motd=u, colleague motd=c, timer, undo 1"))
+                .contains("/box/motd \"c\" returns")
+                .endsWith("\n");
     }
 
     /** Returns the number of sequences. */

@@ -96,7 +96,8 @@ final class Explorer {
             return next(from, step);
         } catch (RuntimeException e) {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
-            List<Step> steps = Stream.concat(from.steps().stream(), Stream.of(step)).toList();
+            List<Step> steps =
+                    Stream.concat(from.steps().stream(), Stream.of(step)).toList();
             if (findings.size() < FINDINGS_MAX) {
                 findings.putIfAbsent(
                         rule + steps.stream().map(Step::kind).sorted().toList(),

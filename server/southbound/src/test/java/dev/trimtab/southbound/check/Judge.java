@@ -220,7 +220,8 @@ public final class Judge {
             // A retry that overwrites a colleague's edit has another effect than its first try.
             waiting.forEach(one -> effects.computeIfPresent(
                     one.number(),
-                    (_, first) -> Collections.disjoint(first.after().differences(had), had.differences(has)) ? first : null));
+                    (_, first) ->
+                            Collections.disjoint(first.after().differences(had), had.differences(has)) ? first : null));
             if (waiting.size() == 1
                     && !waiting.getFirst().isImport()
                     && !Set.of("", "refused").contains(told.status())
@@ -251,9 +252,15 @@ public final class Judge {
                                 "2 a part of an entry is created",
                                 inner));
             }
-            String rule = Values.entryAround(node).filter(entry -> entry.startsWith(RULES)).orElse("");
+            String rule = Values.entryAround(node)
+                    .filter(entry -> entry.startsWith(RULES))
+                    .orElse("");
             require(
-                    !has.has(rule) || wanted.has(rule) || has.has(node) || said.contains("= " + rule) || !changed.contains(rule + "/action"),
+                    !has.has(rule)
+                            || wanted.has(rule)
+                            || has.has(node)
+                            || said.contains("= " + rule)
+                            || !changed.contains(rule + "/action"),
                     "2 a part of a rule stays",
                     node);
             if (names(said, node) || isUnlogged || isEmptied(node)) {
@@ -265,9 +272,7 @@ public final class Judge {
                                     && Objects.equals(had.get(node), one.after().get(node))));
             // The result of a retry names what it overwrites, and one without an answer has no result.
             boolean isUntold = fault == Step.Kind.LOST_ANSWER && !isPreviewed();
-            require(isOurs || isUnread || isUntold || !had.has(node),
-                    "4 a colleague's value goes unnamed",
-                    node);
+            require(isOurs || isUnread || isUntold || !had.has(node), "4 a colleague's value goes unnamed", node);
             require(
                     (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
                     "1 a write that no preview showed",
@@ -323,12 +328,14 @@ public final class Judge {
                                 || (isUnread && told.preview().contains("cannot be read")),
                         "1 the preview is wrong about a refusal",
                         told.message());
-                // A rule is moved by writing it again and deleted only whole, and a service's values are sent together with those of others.
+                // A rule is moved by writing it again and deleted only whole, and a service's values are sent together
+                // with those of others.
                 require(
                         !isRefused
                                 || !isUnread
                                 || told.message()
-                                        .matches(".*((order|values) of .* cannot be changed|only a part of|mandatory leaf).*"),
+                                        .matches(
+                                                ".*((order|values) of .* cannot be changed|only a part of|mandatory leaf).*"),
                         "4 a failed read blocks a change",
                         told.message());
             }
@@ -362,7 +369,9 @@ public final class Judge {
             return Objects.equals(had.get(node), has.get(node))
                     && (waiting.size() > 1
                             || (waiting.getLast().undone() < 0 && undone == null)
-                            || (undone != null && undone.before().has(node) && Objects.equals(undone.before().get(node), has.get(node)))
+                            || (undone != null
+                                    && undone.before().has(node)
+                                    && Objects.equals(undone.before().get(node), has.get(node)))
                             || (Values.isEntry(node)
                                     && has.nodes().stream()
                                             .anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
@@ -372,6 +381,11 @@ public final class Judge {
             String warnings =
                     told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n"
                             + told.audit();
+            for (String node : undone.before().nodes()) {
+                Values.entryAround(node)
+                        .filter(entry -> has.has(entry) && !had.has(entry) && !wanted.has(entry) && !isUnread)
+                        .ifPresent(_ -> require(has.has(node), "2 a part of an entry returns", node));
+            }
             for (String node : undone.before().differences(undone.after())) {
                 boolean isUntouched =
                         Objects.equals(had.get(node), undone.after().get(node));
@@ -391,8 +405,9 @@ public final class Judge {
                     require(
                             step.kind() == Step.Kind.SERVICE
                                     || has.has(node)
-                                    || !had.has(node) || !undone.before().has(node)
-|| (node.contains("/clock/") && warnings.contains("/clock/")),
+                                    || !had.has(node)
+                                    || !undone.before().has(node)
+                                    || (node.contains("/clock/") && warnings.contains("/clock/")),
                             "3 an undo deletes what was not read",
                             node);
                 }

@@ -121,8 +121,8 @@ final class SimulatedServer implements BackendHistory {
         this.refusal = other.refusal;
         this.isHeld = other.isHeld;
         this.isLateSetDue = other.isLateSetDue;
-this.isRequestLast = other.isRequestLast;
-this.lateDeletes = other.lateDeletes;
+        this.isRequestLast = other.isRequestLast;
+        this.lateDeletes = other.lateDeletes;
         this.correction = other.correction;
         this.device = other.device;
         this.records = new BackendRecords(store, ID);
@@ -142,7 +142,8 @@ this.lateDeletes = other.lateDeletes;
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + isRequestLast + lateDeletes + (known.applied() == null)
+        return values + " " + fault + refusal + isHeld + isLateSetDue + correction + isRequestLast + lateDeletes
+                + (known.applied() == null)
                 + known.isBehindBacklog() + store.key() + records.imports().paths()
                 + late.values().stream().map(Configurations::values).toList()
                 + log.get(confirmed).key() + (confirmed == transactions() ? "" : sent + " " + confirmed + historyKey());
@@ -217,7 +218,7 @@ this.lateDeletes = other.lateDeletes;
 
     private void add(Version next) {
         log.add(next);
-isRequestLast = false;
+        isRequestLast = false;
         correction = refusal.isEmpty() || correction == Step.Kind.TIMER ? correction : null;
     }
 
@@ -279,7 +280,7 @@ isRequestLast = false;
                 .collect(Collectors.joining("\n"));
         isHeld = false;
         correction = kind;
-isRequestLast = true;
+        isRequestLast = true;
         deliver();
         return Optional.of(told(preview, false));
     }
@@ -295,10 +296,10 @@ isRequestLast = true;
 
     private Told restart() {
         late.clear();
-lateDeletes = Set.of();
-isLateSetDue = false;
-correction = null;
-isRequestLast = false;
+        lateDeletes = Set.of();
+        isLateSetDue = false;
+        correction = null;
+        isRequestLast = false;
         TargetSnapshot given = log.get(confirmed).snapshot();
         boolean isSame = sent.size() == 1
                 && planner().observe(given, false, null) instanceof Observed.Compared found
@@ -383,7 +384,8 @@ isRequestLast = false;
                 false,
                 correction != null,
                 correction == null || correction == Step.Kind.TIMER ? null : USER,
-                correction == Step.Kind.FORCE, isRequestLast);
+                correction == Step.Kind.FORCE,
+                isRequestLast);
         var goal = new Goal(
                 now(),
                 waiting,
@@ -420,7 +422,8 @@ isRequestLast = false;
         var readBack = new ReadBack(state(), plan.reads());
         ReadBack.Before before = readBack.before(plan);
         if (fault == Step.Kind.LOST_ANSWER) {
-            lateDeletes = Stream.concat(lateDeletes.stream(), plan.change().removals()).collect(ImmutableSet.toImmutableSet());
+            lateDeletes = Stream.concat(lateDeletes.stream(), plan.change().removals())
+                    .collect(ImmutableSet.toImmutableSet());
         }
         device.set(plan.change());
         try {
@@ -434,16 +437,18 @@ isRequestLast = false;
         evidence.note(plan, state(), () -> changes);
         isHeld = plan.restoration().releasesExclusive(state(), goal, () -> changes);
         late.replaceAll((_, one) -> plan.restoration().withoutReleased(one));
-        if (isLateSetDue) { late.clear();
-lateDeletes = Set.of(); }
+        if (isLateSetDue) {
+            late.clear();
+            lateDeletes = Set.of();
+        }
         isLateSetDue = false;
         confirmed = transactions();
         sent.clear();
         sent.add(confirmed);
         known = Known.confirmed(now());
         correction = null;
-isRequestLast = false;
-refusal = "";
+        isRequestLast = false;
+        refusal = "";
         status = evidence.status().word();
         message += evidence.remark();
         audit += plan.corrected().stream().map(edit -> edit.path() + " ").collect(Collectors.joining());
@@ -463,7 +468,10 @@ refusal = "";
                 Optional.of(log.get(confirmed).snapshot()),
                 sent.stream().map(revision -> log.get(revision).snapshot()).toList(),
                 unanswered,
-                isLateSetDue ? unanswered : List.of(), unanswered.stream().map(one -> new LateSets.Request(one, List.copyOf(lateDeletes))).toList());
+                isLateSetDue ? unanswered : List.of(),
+                unanswered.stream()
+                        .map(one -> new LateSets.Request(one, List.copyOf(lateDeletes)))
+                        .toList());
         return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
     }
 
