@@ -99,10 +99,11 @@ public record Plan(
         List<String> shown = order.text().lines().toList();
         Set<String> kept = Set.copyOf(entries(to(), order.path()));
         List<String> common = shown.stream().filter(kept::contains).toList();
+        Set<String> compared = Set.copyOf(common);
         return UserOrder.isOther(Nodes.at(to(), order.path()), shown)
                 && from().stream()
                         .noneMatch(one -> entries(one, order.path()).stream()
-                                .filter(Set.copyOf(common)::contains)
+                                .filter(compared::contains)
                                 .toList()
                                 .equals(common));
     }

@@ -8,17 +8,13 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -120,7 +116,11 @@ public final class Replay {
                         .<Edit>map(node -> new Edit.Delete(node.path(), ""))
                         .toList());
         var gone = new GoneEntries(state, reads);
-        restores.values().removeIf(node -> givesWay(node, afterwards, gone));
+        restores.values().removeIf(node -> returning().givesWay(node, afterwards, gone));
+    }
+
+    private ReturningNodes returning() {
+        return new ReturningNodes(state, reads, intended, from);
     }
 
     /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
@@ -142,36 +142,6 @@ public final class Replay {
                 && edit instanceof Edit.Put
                 && !(ofImport.change().model().equals(intended.model().id())
                         && UserOrder.isList(PathResolver.logged(intended.model(), edit.path())));
-    }
-
-    /** Whether a node does not return, since its entry is gone, or another case of its choice or another value has taken its place. */
-    private boolean givesWay(Node node, TargetSnapshot afterwards, GoneEntries gone) {
-        Instance at = PathResolver.logged(intended.model(), node.path());
-        List<TargetSnapshot> sent = Stream.concat(from.stream(), state.sent().unconfirmed().stream())
-                .toList();
-        return node.kind() != Kind.ABSENT
-                && intended.read(at.id()).isEmpty()
-                && (Nodes.otherCases(intended.model(), at).stream()
-                                .anyMatch(other -> afterwards.read(other.id()).isPresent())
-                        || reads.showsOtherCase(at, intended, sent)
-                        || (!route.isWhole() && Route.haveModel(from, intended) && gone.contains(at, from))
-                        || isSetAgain(node, at, sent));
-    }
-
-    /** Whether somebody has given a new value to a node that the undone change had displaced. */
-    private boolean isSetAgain(Node displaced, Instance at, List<TargetSnapshot> sent) {
-        return displaced.kind() == Kind.VALUE
-                && !displaced.path().equals(displaced.cause())
-                && reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
-                        .map(present -> Nodes.with(intended, present.tree()))
-                        .filter(shown -> shown.read(at.id())
-                                        .filter(value -> !Nodes.isDefault(at.schema(), value))
-                                        .isPresent()
-                                && !Nodes.json(shown, at.path()).equals(Optional.of(displaced.text()))
-                                && sent.stream()
-                                        .noneMatch(one -> one.model().equals(intended.model())
-                                                && ChangedNodes.agree(one, shown, at)))
-                        .isPresent();
     }
 
     /** A change that is undone before it is sent overwrites nothing. One that may have arrived keeps what was saved before its first try. */
@@ -472,34 +442,6 @@ public final class Replay {
         });
     }
 
-    /** A leaf-list that returns gets the values that services have added meanwhile. */
-    private Node withClaimedValues(Node node, Claims claims) {
-        Instance at = PathResolver.logged(intended.model(), node.path());
-        if (!isLeafList(node.path()) || node.kind() == Kind.UNKNOWN) {
-            return node;
-        }
-        String parent = NodeKey.of(node.path()).parent();
-        Set<String> sent =
-                LeafListValues.sent(at, state.sent().confirmed().stream().toList());
-        List<?> claimed = intended.read(at.id()).stream()
-                .flatMap(LeafListValues::values)
-                .filter(value -> !(value instanceof Mask)
-                        && claims.winner(NodeKey.ofValue(
-                                        parent, at.schema(), at.schema().type().canonical(value)))
-                                != null
-                        && !sent.contains(LeafListValues.text(at.schema(), value)))
-                .toList();
-        if (claimed.isEmpty()) {
-            return node;
-        }
-        Stream<?> earlier = node.kind() == Kind.VALUE
-                ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text()))
-                : Stream.empty();
-        NormalizedNode all = LeafLists.node(
-                at.schema(), Stream.concat(earlier, claimed.stream()).distinct().toList());
-        return new Node(node.path(), Kind.VALUE, JsonWriter.text(at.schema(), all), node.cause());
-    }
-
     /** Keeps a node from being deleted, since it is unknown what the device had there. */
     public void leaveAlone(Path node) {
         restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN));
@@ -514,7 +456,7 @@ public final class Replay {
     public Restoration result(Claims claims, boolean isWhole, boolean writesOldValues) {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
-                .map(node -> withClaimedValues(node, claims))
+                .map(node -> returning().withClaimedValues(node, claims))
                 .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN))
                 .toList();
         boolean isMoved = !wanted.isEmpty()
