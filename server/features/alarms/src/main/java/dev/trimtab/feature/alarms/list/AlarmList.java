@@ -59,7 +59,7 @@ public final class AlarmList {
     private final Set<AlarmId> unstored = new HashSet<>();
     private final ReentrantLock storing = new ReentrantLock();
     private List<Shelf> openShelves = List.of();
-    private volatile List<Alarm> published = List.of();
+    private List<Alarm> published = List.of();
 
     /** Shows what is stored. An alarm of a type that no source has any more is cleared. */
     public AlarmList(RecordStore store, AlarmTree tree, Collection<AlarmType> types, Supplier<List<Shelf>> shelves) {
@@ -89,8 +89,11 @@ public final class AlarmList {
         }
     }
 
-    /** All entries, cleared and shelved ones too. It is the same object until something changes. */
-    public List<Alarm> all() {
+    /**
+     * All entries, cleared and shelved ones too. It is the same object until something changes. A change that is being shown is awaited,
+     * since the actions of an alarm need its entry in the tree.
+     */
+    public synchronized List<Alarm> all() {
         return published;
     }
 
