@@ -60,7 +60,7 @@ final class GoneEntries {
         Stream<Path> changed = plan.places().stream()
                 .filter(place -> Nodes.at(to, place).stream()
                         .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))));
-        Stream<Path> returning = Stream.ofNullable(plan.services())
+        Stream<Path> returning = Optional.ofNullable(plan.services()).stream()
                 .flatMap(services -> services.restored().stream())
                 .map(node -> node.instance().path())
                 .filter(node -> around(node, plan.from()).isEmpty());
