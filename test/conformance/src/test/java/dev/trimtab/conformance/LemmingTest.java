@@ -115,6 +115,10 @@ class LemmingTest {
         JsonNode drift = send("GET", TARGET + "/drift", "");
 
         assertThat(drift.path("edits").findValuesAsText("path")).containsExactly(port("changed") + "/config/mtu");
+        assertThat(device.configuration(port("changed"))).contains("1400");
+
+        send("POST", TARGET + "/drift/correct", "");
+
         await().atMost(SETTLED)
                 .until(() -> device.configuration(port("changed")).contains("9000"));
     }
