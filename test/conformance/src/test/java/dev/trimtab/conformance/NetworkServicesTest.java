@@ -220,6 +220,7 @@ class NetworkServicesTest {
                 json("{'address':'198.51.100.2','config':{'address':'198.51.100.2'}}"));
         assertThat(send("GET", "/api/v1/targets/pe1/drift", "").path("edits").findValuesAsText("path"))
                 .containsExactly("/system/ntp/servers/server[address=198.51.100.2]");
+        send("POST", "/api/v1/targets/pe1/drift/correct", "");
         await().until(() -> !pe.configuration("/system").contains("198.51.100.2"));
 
         send("DELETE", data("acme-baseline", berlin), "");
