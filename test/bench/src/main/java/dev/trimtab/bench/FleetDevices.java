@@ -118,11 +118,14 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         var response = GetResponse.newBuilder();
         for (var asked : request.getPathList()) {
             Path path = GnmiPaths.decode(request.getPrefix(), asked);
-            String json = path.isRoot()
-                    ? entries.entrySet().stream()
-                            .map(entry -> "{\"a\":" + entry.getKey() + ",\"b\":\"" + entry.getValue() + "\"}")
-                            .collect(Collectors.joining(",", "{\"flat:y\":[", "]}"))
-                    : '"' + entries.getOrDefault(key(path), "") + '"';
+            String json = switch (path.elements().size()) {
+                case 0 ->
+                    entries.entrySet().stream()
+                            .map(entry -> entry(entry.getKey(), entry.getValue()))
+                            .collect(Collectors.joining(",", "{\"flat:y\":[", "]}"));
+                case 1 -> entry(key(path), entries.getOrDefault(key(path), ""));
+                default -> '"' + entries.getOrDefault(key(path), "") + '"';
+            };
             response.addNotificationBuilder()
                     .addUpdateBuilder()
                     .setPath(asked)
@@ -183,6 +186,10 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
 
     private Map<Integer, String> entries(String device) {
         return devices.computeIfAbsent(device, _ -> new ConcurrentSkipListMap<>());
+    }
+
+    private static String entry(int key, String value) {
+        return "{\"a\":" + key + ",\"b\":\"" + value + "\"}";
     }
 
     private static int key(Path leaf) {
