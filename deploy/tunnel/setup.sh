@@ -35,8 +35,11 @@ site() {
     printf 'HUB=%s\nHUB_PORT=%s\nLISTEN=%s\n%s\n' "${BASH_REMATCH[1]}" "${BASH_REMATCH[3]:-22}" "$listen" "$permit" >"$folder/settings"
     echo "* $key" >"$folder/known_hosts"
     [ -e "$folder/key" ] || ssh-keygen -q -t ed25519 -N '' -C '' -f "$folder/key"
+    cp "$here/connect.sh" "$folder"
     cp "$here/trimtab-tunnel.service" "$etc/systemd/system"
     if [ -z "${DESTDIR:-}" ]; then
+        id trimtab-tunnel &>/dev/null || useradd --system --no-create-home --home-dir / --shell /bin/false trimtab-tunnel
+        systemctl daemon-reload
         systemctl enable trimtab-tunnel
         systemctl restart trimtab-tunnel
     fi

@@ -18,10 +18,9 @@ echo 'tunnel:*:1000:1000::/tmp:/bin/false' > passwd
 echo "$3 localhost kubernetes" > hosts
 echo 'hosts: files' > nsswitch.conf
 printf 'Include /etc/ssh/sshd_config.d/*.conf\nHostKey /etc/ssh/host-key\nStrictModes no\n' > ssh/sshd_config
-arguments=$(sed -n '/^ExecStart=/,/[^\\]$/{s|^ExecStart=/usr/bin/ssh||;p;}' "$home/deploy/tunnel/trimtab-tunnel.service")
 
 exec "$root/bubblewrap/bin/bwrap" --unshare-user --uid 1000 --gid 1000 --unshare-pid --die-with-parent \
     --ro-bind /usr /usr --ro-bind /bin /bin --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --dev /dev --proc /proc --tmpfs /tmp \
-    --ro-bind "$root" /run/root --ro-bind "$PWD" /etc --chdir /tmp --clearenv /usr/bin/env SHELL=/bin/sh \
+    --ro-bind "$root" /run/root --ro-bind "$PWD" /etc --chdir /tmp --clearenv /usr/bin/env SHELL=/bin/sh PATH=/run/root/usr/bin \
     "LD_LIBRARY_PATH=/run/root/usr/lib/$(uname -m)-linux-gnu" CREDENTIALS_DIRECTORY=/etc/trimtab-tunnel \
-    /bin/sh -c ". /etc/trimtab-tunnel/settings; exec /run/root/usr/bin/ssh -o 'ProxyCommand=/run/root/usr/sbin/sshd -i -e' $arguments"
+    /bin/sh -c "set -a; . /etc/trimtab-tunnel/settings; exec /bin/sh /etc/trimtab-tunnel/connect.sh -o 'ProxyCommand=/run/root/usr/sbin/sshd -i -e'"

@@ -135,6 +135,7 @@ paths:
         - &correction-plan {name: dry-run, in: query, description: Reads the backends and answers with the plan; nothing is changed., schema: {type: boolean, default: false}}
         - &corrected-backend {name: backend, in: query, description: Corrects only this backend; by default all., schema: {type: string, maxLength: 63}}
         - &delete-most {name: delete-most, in: query, description: 'Allows a correction that deletes most of the values of an exclusive device. Without it, such a correction is refused.', schema: {type: boolean, default: false}}
+        - {name: trust, in: query, description: 'Says that the backend which answers now is the right one, although it has what was sent to another. For an adapter it is the name of a system, which then loses the objects that were meant for others. For a device it is the name of the target.', schema: {type: string, maxLength: 255}}
       responses:
         <<: *read-one
         '202':

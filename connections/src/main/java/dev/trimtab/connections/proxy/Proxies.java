@@ -29,7 +29,8 @@ public final class Proxies implements AutoCloseable {
     private final Source source;
     private final @Nullable OutboundProxy outbound;
     private final Map<String, ProxyBridge> bridges = new ConcurrentHashMap<>();
-    private boolean isClosed;
+    private final Neighbours neighbours = new Neighbours();
+ private boolean isClosed;
 
     /** The present settings. */
     public interface Source {
@@ -56,7 +57,9 @@ public final class Proxies implements AutoCloseable {
         return outbound == null ? OutboundProxy.NONE : outbound;
     }
 
-    public synchronized ProxyBridge bridge(String name) throws ProxyException {
+    public Neighbours neighbours() { return neighbours; }
+
+ public synchronized ProxyBridge bridge(String name) throws ProxyException {
         ProxyBridge bridge = bridges.get(name);
         if (isClosed) {
             throw new ProxyException(name, "is not used any more: the server stops");

@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
@@ -17,6 +18,7 @@ import dev.trimtab.southbound.netconf.NetconfConnector;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Connects to each backend with the protocol that its settings name. */
 record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connector, AutoCloseable {
@@ -38,8 +40,14 @@ record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connec
 
     @Override
     public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
-        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
-    }
+        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession); }
+
+ @Override
+ public Backend connect(TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
+ return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, identity, onSession); }
+
+ @Override
+ public Neighbours neighbours() { return gnmi.neighbours(); }
 
     @Override
     public void close() {

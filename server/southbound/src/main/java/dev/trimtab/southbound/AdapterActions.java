@@ -31,7 +31,12 @@ final class AdapterActions {
             }
             Optional<Path> path = action.among(offered.get());
             if (path.isPresent()) {
-                return Optional.of(call -> call.output(backend.orElseThrow().call(path.get(), call)));
+                return Optional.of(call -> {
+                    if (controller.isDevice() && controller.hold().mayBeAnother()) {
+                        throw new Failure.FailedPrecondition("the backend of " + controller.id() + " may be another device; see 'trimtab targets " + controller.id().target() + "'").asException();
+                    }
+                    return call.output(backend.orElseThrow().call(path.get(), call));
+                });
             }
         }
         return Optional.empty();

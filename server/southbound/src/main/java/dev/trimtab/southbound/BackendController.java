@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -165,7 +166,6 @@ public final class BackendController implements Controller {
         return backlog;
     }
 
-    /** A backend with a change goes before those that only wait to be compared. */
     private String location() {
         return shared.proxies().in(shared.targets()).location(connection);
     }
@@ -175,7 +175,8 @@ public final class BackendController implements Controller {
         return connection.proxy() != null && !hold.location().equals(location());
     }
 
-    void add(Change change) {
+    /** A backend with a change goes before those that only wait to be compared. */
+ void add(Change change) {
         if (!connection.isObserved()) {
             report.committed(change.view().snapshot().revision());
         }
@@ -413,6 +414,20 @@ public final class BackendController implements Controller {
         backlog.signal();
     }
 
+    /** Tells an adapter that one of its systems is the right one. Blocks. */
+    void trust(String system) {
+        try {
+            running().backend().systems().orElseThrow(() -> new BackendUnavailableException("the adapter is not running")).trust(system);
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            throw new Failure.FailedPrecondition(system + " is not trusted: " + e.getMessage()).asException();
+        }
+    }
+
+    /** The target whose backend answers in place of this one, or of one of its systems. */
+    Optional<TargetId> otherTarget(String name) {
+        return name.equals(id.name()) ? hold.otherTarget() : report.otherTarget(name).map(TargetId::new);
+    }
+
     /** Takes back what it has reported: its settings count no more. */
     void withdraw() {
         report.withdraw();
@@ -484,8 +499,12 @@ public final class BackendController implements Controller {
                 () -> !mayHaveChanges
                         && !context.policy().correctsDrift()
                         && shared.log().isAddedByUndo(id.target()));
+        Neighbours neighbours = shared.connector().neighbours();
+        Runnable leave = connection.proxy() == null ? () -> {} : neighbours.add(connection.proxy(), hold::isAnother);
         try (Backend backend = connect()) {
-            reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);
+            reconcile(new Drivers.Parts(context, backend, backlog, term, neighbours), setAside, supervision);
+        } finally {
+            leave.run();
         }
     }
 
@@ -535,7 +554,7 @@ public final class BackendController implements Controller {
                 observation.ifPresent(looks -> looks.look(connected));
             }
         };
-        Backend device = shared.connector().connect(id.target(), connection, onSession);
+        Backend device = shared.connector().connect(id.target(), connection, hold::trustedIdentity, onSession);
         Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
         backend.set(opened);
         onSession.run(); // the first session may have come before there was anybody to look

@@ -15,6 +15,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.drift.CorrectionPlan;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.HostKeys;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.records.ManagementPolicy;
@@ -43,9 +45,14 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
      * @param backend the name of one; empty for all
      * @param freesValues whether pools may hand out again what the backends used at a restore
      * @param isOfMany whether the caller has not named the target. Only the holds after a restore or after observing end then
+     * @param trusted the system behind an adapter, or the target's name for its device, that is the right one whoever answers; empty for none
      */
-    public record Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
+    public record Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany, String trusted) {
         public static final Request OF_MANY = new Request("", false, Access.UNDECIDED, false, true);
+
+        public Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
+            this(backend, freesValues, access, mayDeleteMost, isOfMany, "");
+        }
     }
 
     /** A held backend. The correction skips it unless it {@code ends} the hold. */
@@ -75,12 +82,10 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         TargetSnapshot present = visible.view().snapshot();
         List<Held> holds = holds(target, request);
         List<BackendController> chosen = chosen(target, request, holds);
-        List<CorrectionPlan> plans =
-                chosen.stream().map(one -> one.correctionPlan(present)).toList();
+        List<CorrectionPlan> plans = chosen.stream().map(one -> one.correctionPlan(present).keeping(ownHostKeys(one, present))).toList();
         boolean deletesMost = plans.stream().anyMatch(CorrectionPlan::deletesMost);
         Optional<List<Path>> revoked = revocations(visible, chosen).map(all -> entries(visible, all));
-        String refusal = "";
-        if (deletesMost && !request.mayDeleteMost()) {
+        String refusal = ""; if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) { refusal = skipped(target, holds); } else if (deletesMost && !request.mayDeleteMost()) {
             refusal = Observed.Compared.tooManyDeletes(target);
         } else if (asksForAccess(request, chosen) && revoked.isEmpty()) {
             refusal = UNREAD;
@@ -107,7 +112,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         VisibleTarget visible = correctable(principal, target);
         List<Held> holds = holds(target, request);
         List<BackendController> chosen = chosen(target, request, holds);
-        if (!request.mayDeleteMost()
+ if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) { throw new Failure.FailedPrecondition(skipped(target, holds)).asException(); }
+ if (!request.mayDeleteMost()
                 && chosen.stream()
                         .filter(one -> ManagementPolicy.of(one.connection()).isExclusive() && one.isDevice())
                         .anyMatch(one ->
@@ -116,6 +122,12 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         }
         List<Path> withheld =
                 asksForAccess(request, chosen) ? withhold(principal, visible, request, chosen) : List.of();
+        for (BackendController one : chosen) {
+            keepHostKeys(principal, one, visible.view().snapshot());
+            if (one.report().systems().contains(request.trusted())) {
+                one.trust(request.trusted());
+            }
+        }
         backends.correct(principal, target, chosen::contains, request);
         return new Requested(holds, withheld);
     }
@@ -125,8 +137,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         return holds.stream()
                 .filter(one -> !one.ends())
                 .map(one -> (one.backend().equals(BackendId.DEFAULT) ? "its backend" : "the backend " + one.backend())
-                        + " is skipped, because it is held since " + one.since() + "; see 'trimtab drift " + target
-                        + " --correct --dry-run'")
+                        + " is skipped, because it is held since " + one.since() + "; see 'trimtab targets " + target + "'")
                 .collect(Collectors.joining("; "));
     }
 
@@ -155,10 +166,39 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
     }
 
     private List<Held> holds(TargetId target, Request request) {
+        String trusted = request.trusted();
+        if (!trusted.isEmpty()
+                && (request.isOfMany()
+                        || named(target, request)
+                                .noneMatch(one -> one.isDevice() ? trusted.equals(target.value()) : one.report().systems().contains(trusted)))) {
+            throw new Failure.FailedPrecondition("only one target's device, by the target's name, or one of its systems can be trusted; 'trimtab targets "
+                            + target + "' lists them")
+                    .asException();
+        }
         return named(target, request)
-                .flatMap(one -> one.hold().reason().stream()
-                        .map(why -> new Held(one.id().name(), why.event(), why.endsOnRequest(request.isOfMany()))))
+                .flatMap(one -> Stream.concat(
+                        one.hold().reason().stream()
+                                .map(why -> new Held(one.id().name(), why.event(), why.endsOnRequest(request.isOfMany(), trusted.equals(target.value())))),
+                        one.report().heldSystems().stream()
+                                .map(system -> new Held(system, Hold.Reason.EXCHANGED.event(), system.equals(trusted)))))
                 .toList();
+    }
+
+    /** The host keys of a device that may be a replacement, where the configuration has others. Blocks. */
+    private static List<Path> ownHostKeys(BackendController backend, TargetSnapshot present) {
+        return backend.isDevice() && backend.hold().mayBeAnother() && HostKeys.mayBeIn(present)
+                ? HostKeys.toKeep(present, backend.discover(present).snapshot(present))
+                : List.of();
+    }
+
+    private void keepHostKeys(Principal principal, BackendController backend, TargetSnapshot present) {
+        List<Path> keys = ownHostKeys(backend, present);
+        if (!keys.isEmpty()) {
+            new BackendImports(backends, reads, transactions)
+                    .importing(principal, present.target(), backend.id().name(), keys, false, change -> transactions.commit(
+                            new Command(principal, change.operations(), "the replacement keeps its host key", "", change.expected(), false)
+                                    .withLineages(change.lineages())));
+        }
     }
 
     private List<BackendController> chosen(TargetId target, Request request, List<Held> holds) {

@@ -68,8 +68,10 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     public Takeover adoption(Principal principal, TargetId target, boolean takesReset) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         backends.require(target);
-        if (backends.isObserved(target)) {
-            return wholeAdoption(principal, target, takesReset);
+        if (!takesReset && backends.of(target).stream().anyMatch(one -> one.hold().isAnother())) {
+            throw new Failure.FailedPrecondition("another device answers in its place; that is adopted only by the target's name").asException();
+        }
+        if (backends.isObserved(target)) { return wholeAdoption(principal, target, takesReset);
         }
         List<Checked> all = driftAtRest(target);
         Checked source = all.stream()

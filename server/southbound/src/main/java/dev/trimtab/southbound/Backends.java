@@ -82,6 +82,11 @@ public interface Backends extends AnswerSource {
         return !of(target).isEmpty() && of(target).stream().allMatch(BackendController::hasRollbackTimer);
     }
 
+    /** The target whose backend answers in place of one of this target's backends or systems. Not everybody may learn of it. */
+    default Optional<TargetId> otherTarget(TargetId target, String backendOrSystem) {
+        return of(target).stream().flatMap(one -> one.otherTarget(backendOrSystem).stream()).findFirst();
+    }
+
     /** Whether one of its backends is held after a restore. */
     default boolean isHeldAfterRestore(TargetId target) {
         return of(target).stream().anyMatch(BackendController::isHeldAfterRestore);

@@ -130,7 +130,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.sent = new SentRevisionsByBackend(store, targets);
         this.controllers = new BackendControllers(targets, reports);
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
-        this.holds = new Holds(store, targets::backends);
+        this.holds = new Holds(store, targets::backends, sent::sent);
         this.unrestored = new UnrestoredTargets(store, controllers::restart, this::hold);
     }
 
@@ -179,7 +179,8 @@ public final class Southbound implements Backends, AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 List.of()));
-        transactions.avoid(holds);
+        holds.convertOldRecords();
+ transactions.avoid(holds);
         transactions.confirmedCommits().onDecision(controllers::saveIfDue);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));

@@ -56,6 +56,7 @@ final class ConfiguredRouter implements AutoCloseable {
               container net {
                 leaf hidden { type node-instance-identifier; }
                 leaf host { type string; }
+                list host-key { key name; leaf name { type string; } leaf private-key { type string; } }
                 leaf password { type string; n:openconfig-hashed-value; }
                 leaf-list dns { type string; }
                 list port {

@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RemovedTargetTest {
@@ -119,8 +121,8 @@ class RemovedTargetTest {
                     (_, _) -> false);
             backlog.signal();
 
-            var parts = new Drivers.Parts(context, backend, backlog, 1);
-            Hold hold = new Holds(server.store(), server.targets()::backends)
+            var parts = new Drivers.Parts(context, backend, backlog, 1, new Neighbours());
+            Hold hold = new Holds(server.store(), server.targets()::backends, Stream::empty)
                     .of(context.id(), context.connection().location(), false, report);
             var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
             new Reconciler(

@@ -12,9 +12,12 @@ import dev.trimtab.fixtures.proxy.Decoy;
 import dev.trimtab.fixtures.proxy.SshSite;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +65,7 @@ class RemoteNetconfTest {
     }
 
     @Test
-    void callerIsAdoptedOnOneConnectionAndItsNewestCallWins() throws Exception {
+    void callerIsAdoptedOnOneConnectionAndASecondCallWaitsWhileThatAnswers() throws Exception {
         Netconfd device = device("roof");
         HomeCall first = call(device);
         String key = fingerprint(device);
@@ -82,16 +85,24 @@ class RemoteNetconfTest {
                                 .path("session"))
                         .hasSize(2));
 
-        HomeCall second = call(device);
-        await().until(() -> !first.isOpen());
+        Netconfd twin = twinOf("roof");
+        HomeCall second = call(twin);
+        await().untilAsserted(() -> assertThat(run("targets callers")).contains(key));
         setName("roof", "roof", "second");
         awaitName(device, "second");
+        assertThat(twin.file("sshd.log")).doesNotContain("password");
 
         second.close();
+        first.close();
         setName("roof", "roof", "third");
         awaitState("roof", "unreachable");
-        call(device);
+        HomeCall third = call(device);
         awaitName(device, "third");
+
+        third.freeze();
+        call(device);
+        setName("roof", "roof", "fourth");
+        awaitName(device, "fourth");
     }
 
     @Test
@@ -128,9 +139,7 @@ class RemoteNetconfTest {
     void twoSitesHaveOneAddressAndTheCentreGetsNoConnection() throws Exception {
         Decoy decoy = parts.keep(new Decoy());
         Netconfd north = device("north");
-        Netconfd south = device("south");
-        SshSite tunnel = site("north", 2, decoy.port(), north);
-        site("south", 3, decoy.port(), south);
+        Netconfd south = twinOf("north"); SshSite tunnel = site("north", 2, decoy.port(), north); SshSite other = site("south", 3, decoy.port(), south);
         String host = "@localhost:" + decoy.port();
         store("sites", "via-north" + host);
         run("models add --name sites --version 1.0.0 --implement radio --credentials sites --from-device via-north"
@@ -157,6 +166,21 @@ class RemoteNetconfTest {
         assertThat(test("north")).contains("the proxy north");
         tunnel.connect();
         awaitName(north, "later");
+
+        awaitState("north", "in-sync");
+        tunnel.swapPorts(other);
+        setName("sites", "north", "swapped");
+        awaitState("north", "another target's device answers");
+        awaitState("south", "another target's device answers");
+        assertThat(north.file("startup.xml") + south.file("startup.xml")).contains(">later<", ">south<");
+        tunnel.swapPorts(other);
+        awaitName(north, "swapped");
+        awaitState("south", "in-sync");
+
+        send("PATCH", SYSTEM, "{'proxies':{'proxy':[{'name':'north','url':'socks5://127.0.0.1:1'},{'name':'renamed','url':'%s'}]},'targets':{'target':[{'name':'north','connection':{'proxy':'renamed'}}]}}".formatted(tunnel.url()));
+        setName("sites", "north", "renamed");
+        awaitName(north, "renamed");
+        assertThat(send("PUT", SYSTEM + "/credentials/credential/sites/files?dry-run=true", "'{\\'username\\':\\'netconf\\'}'")).contains("drops 2 of the host keys");
         assertThat(refusal("models add --name x --version 1.0.0 --credentials sites --from-device via-west" + host))
                 .contains("west");
         assertThat(decoy.connections()).isZero();
@@ -164,6 +188,15 @@ class RemoteNetconfTest {
 
     private Netconfd device(String name) throws Exception {
         return parts.keep(new Netconfd(Program.HOME, folder.resolve(name), "--with-startup=true"));
+    }
+
+    /** A device from the same image, and so with the same host key. */
+    private Netconfd twinOf(String name) throws Exception {
+        Path twin = Files.createDirectories(folder.resolve(name + "-twin"));
+        for (String file : List.of("host-key", "host-key.pub")) {
+            Files.copy(folder.resolve(name).resolve(file), twin.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        return device(name + "-twin");
     }
 
     private HomeCall call(Netconfd device) throws IOException {

@@ -163,6 +163,11 @@ public interface Backend extends AutoCloseable {
     /** For a backend with an {@link #inspector} or an {@link #observer}: the next {@link #apply} also rewrites what differs at the systems now. */
     default void prepareCorrection(TargetId target) throws BackendException {}
 
+    /** A person says that whoever answers at the address of one of the target's systems is the right system. A correction follows. */
+    default void trust(TargetId target, String system) throws BackendException {
+        throw new BackendRefusedException("this adapter does not ask its systems who they are");
+    }
+
     /** The YANG actions and RPCs that it implements, by their paths without keys, such as {@code /site/restart}. Always the same answer. */
     default Map<Path, AdapterAction> actions() {
         return Map.of();

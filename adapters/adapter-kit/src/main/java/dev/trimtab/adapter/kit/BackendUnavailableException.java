@@ -5,6 +5,7 @@ public final class BackendUnavailableException extends BackendException {
     private static final long serialVersionUID = 1;
 
     private boolean isUnfinished;
+ private boolean isAnother;
 
     /** The system answered that it cannot do it now. If it keeps doing so, it counts as unreachable. */
     public BackendUnavailableException(String reason) {
@@ -21,6 +22,18 @@ public final class BackendUnavailableException extends BackendException {
         var unfinished = new BackendUnavailableException(progress);
         unfinished.isUnfinished = true;
         return unfinished;
+    }
+
+    /** Another system answers at the system's address. Changes wait until the right one is back, so they are unfinished. */
+    public static BackendUnavailableException another(String reason) {
+        BackendUnavailableException another = unfinished(reason);
+        another.isAnother = true;
+        return another;
+    }
+
+    /** Whether it was made by {@link #another}. */
+    public boolean isAnother() {
+        return isAnother;
     }
 
     /** Whether it was made by {@link #unfinished}. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ public final class SystemsHealth {
     private final Map<TargetId, SortedMap<URI, Health>> targets = new HashMap<>();
     private final Map<TargetId, Map<URI, List<String>>> leftBehind = new HashMap<>();
     private final Map<TargetId, Map<URI, List<SystemAlarm>>> alarms = new HashMap<>();
+ private final Map<URI, List<TargetId>> answering = new ConcurrentHashMap<>();
 
     /**
      * How one system is.
@@ -135,6 +137,23 @@ public final class SystemsHealth {
         replace(alarms, target, system, now);
     }
 
+    /**
+     * Says that another system answers at an address. The next outcome of each target shows it.
+     *
+     * @param owner the target of that system; empty if it is not known
+     */
+    public void exchanged(URI system, Optional<TargetId> owner) {
+        answering.put(system, owner.stream().toList());
+    }
+
+    /** Whether a system is one of a target's. */
+ public synchronized boolean concerns(TargetId target, URI system) { return targets.getOrDefault(target, Collections.emptySortedMap()).containsKey(system); }
+
+ /** The right system answers at an address. */
+    public void recognised(URI system) {
+        answering.remove(system);
+    }
+
     private <T> void replace(Map<TargetId, Map<URI, List<T>>> all, TargetId target, URI system, List<T> now) {
         List<T> before;
         synchronized (this) {
@@ -219,6 +238,10 @@ public final class SystemsHealth {
             }
             if (health.refusal != null && health.reason.equals(shortened(health.refusal.reason()))) {
                 entry.put("cause", health.refusal.code().name().toLowerCase(Locale.ROOT));
+            }
+            if (health.status == SystemStatus.WAITING && answering.containsKey(system)) {
+                entry.put("cause", "another");
+                answering.getOrDefault(system, List.of()).forEach(owner -> entry.put("other-target", owner.value()));
             }
             entry.put("address", system.toString());
             leftBehind

@@ -8,10 +8,12 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
+
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
+
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,7 +31,7 @@ import org.bson.BsonDocument;
 
 /** Reads the databases of a target for {@code trimtab drift} and {@code trimtab import}. */
 final class DatabaseInspector implements Inspector {
-    private static final int DOCUMENTS_MAX = 200_000;
+    static final int DOCUMENTS_MAX = 200_000;
 
     private static final SystemAlarm UNREADABLE = new SystemAlarm(
             "unreadable-documents",

@@ -93,7 +93,10 @@ final class Open5gsClient implements SharedClient {
     }
 
     @Override
-    public List<ObjectKind> kinds() {
+    public boolean mayBeExchanged() { return true; }
+
+ @Override
+ public List<ObjectKind> kinds() {
         return KINDS;
     }
 

@@ -61,6 +61,7 @@ final class TargetClient implements SystemClient {
 
     /** The database, once it has answered. */
     Database connect(URI address) throws BackendException {
+ shared.context().requireRecognised(address);
         Database database = connections.database(address);
         shared.owners().identify(database);
         return database;
@@ -140,7 +141,14 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
-    public int readsAtOnce() {
+    public Optional<String> identity(URI database) throws BackendException { return connections.database(database).identity(); }
+
+ @Override
+ public Collection<String> names(URI database, ObjectKind kind) throws BackendException {
+ return connections.database(database).list(DatabaseInspector.DOCUMENTS_MAX).stream().map(SubscriberDocument::imsiOf).toList(); }
+
+ @Override
+ public int readsAtOnce() {
         return Database.PORTION;
     }
 

@@ -231,6 +231,22 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public Collection<String> names(URI core, ObjectKind kind) throws BackendException {
+        return kind.equals(Kinds.SIM_KEYS) ? listings.of(core).all() : objects.names(core, kind);
+    }
+
+    @Override
+    public List<Path> suspensions(List<WantedObject> accepted, ConfigNode configuration) {
+        Set<String> served = accepted.stream().flatMap(object -> Bodies.imsis(object.body()).stream()).collect(Collectors.toSet());
+        served.retainAll(SimCards.barred(configuration));
+        return configuration.entries("onf-site:site", "site-id").stream()
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .filter(card -> served.contains(card.optionalText("imsi").orElse("")))
+                .map(ConfigNode::path)
+                .toList();
+    }
+
+    @Override
     public boolean hasSecrets(ObjectKind kind, String member) {
         return kind.equals(Kinds.SIM_KEYS);
     }

@@ -13,8 +13,12 @@ import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -28,6 +32,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 final class CredentialList {
     static final Path CONTAINER = Path.parse("/system/credentials");
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Only hosts and their keys are public: other text may be a misplaced secret. */
+    private static final Pattern HOST_KEY = Pattern.compile("(?m)^\\h*+(?!#)([!-~]++\\h++){2,3}?AAAA[A-Za-z0-9+/=]++");
 
     private final QName list;
     private final QName key;
@@ -90,5 +97,14 @@ final class CredentialList {
         SortedMap<String, String> files = new TreeMap<>();
         parse(text).forEachEntry((name, content) -> files.put(name, content.asText()));
         return files;
+    }
+
+    /** The lines of {@code known_hosts}, without comments. */
+    static Stream<String> hostKeys(Map<String, String> files) {
+        return HOST_KEY.matcher(files.getOrDefault("known_hosts", "")).results().map(line -> line.group().strip());
+    }
+
+    Set<String> hostKeys(String name) {
+        return text(name).stream().flatMap(text -> hostKeys(files(text))).collect(Collectors.toSet());
     }
 }

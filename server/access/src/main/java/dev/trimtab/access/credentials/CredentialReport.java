@@ -12,13 +12,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Keeps the {@code state} of stored credentials up to date. For one thread. */
 public final class CredentialReport {
-    /** Only hosts and their keys are public: other text may be a misplaced secret. */
-    private static final Pattern HOST_KEY = Pattern.compile("(?m)^\\h*+(?!#)([!-~]++\\h++){2,3}?AAAA[A-Za-z0-9+/=]++");
+    
 
     private final Path folders;
     private final Targets targets;
@@ -71,10 +69,7 @@ public final class CredentialReport {
         ArrayNode files = JsonNodeFactory.instance.arrayNode();
         Map<String, String> texts = CredentialList.files(state.text());
         texts.keySet().forEach(files::add);
-        String keys = HOST_KEY.matcher(texts.getOrDefault("known_hosts", ""))
-                .results()
-                .map(line -> line.group().strip())
-                .collect(Collectors.joining("\n"));
+        String keys = CredentialList.hostKeys(texts).collect(Collectors.joining("\n"));
         var hosts = place.child("known-hosts");
         var hidden = place.child("hidden-by-folder");
         return List.of(

@@ -1,6 +1,7 @@
 package dev.trimtab.access.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
@@ -8,6 +9,7 @@ import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.UnreadableWrites;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
@@ -15,7 +17,9 @@ import dev.trimtab.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -80,5 +84,23 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
                 .mapToLong(file -> file.asText().getBytes(StandardCharsets.UTF_8).length)
                 .sum();
         return bytes > BYTES_MAX ? Optional.of("the files have more than 1 MiB together") : Optional.empty();
+    }
+
+    /** A write of the files replaces all of them, and so the pinned host keys too. */
+    @Override
+    public Map<dev.trimtab.model.Path, String> losses(TargetSnapshot before, TargetSnapshot after) {
+        var old = new CredentialList(before.model(), before.root());
+        var next = new CredentialList(after.model(), after.root());
+        Map<dev.trimtab.model.Path, String> losses = new HashMap<>();
+        for (String name : next.names()) {
+            if (!old.text(name).equals(next.text(name))) {
+                Set<String> lost = Sets.difference(old.hostKeys(name), next.hostKeys(name));
+                if (!lost.isEmpty()) {
+                    losses.put(CredentialList.path(name), "This replaces or drops " + lost.size() + " of the host keys that the credentials " + name
+                            + " pin. To keep them, use 'trimtab credentials set " + name + "'.");
+                }
+            }
+        }
+        return losses;
     }
 }

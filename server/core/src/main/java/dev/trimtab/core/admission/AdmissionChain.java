@@ -11,6 +11,7 @@ import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -67,6 +68,11 @@ public final class AdmissionChain {
         Map<Path, String> all = new LinkedHashMap<>();
         checks.forEach(check -> all.putAll(check.warnings(system)));
         return all;
+    }
+
+    /** As {@link AdmissionCheck#losses}, for all checks. */
+    public Stream<Map.Entry<Path, String>> losses(TargetSnapshot before, TargetSnapshot after) {
+        return checks.stream().flatMap(check -> check.losses(before, after).entrySet().stream());
     }
 
     /** As {@link AdmissionCheck#copiesOf}, for all checks. */

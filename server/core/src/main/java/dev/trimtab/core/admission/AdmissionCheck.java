@@ -1,6 +1,7 @@
 package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -38,6 +39,11 @@ public interface AdmissionCheck {
 
     /** Its settings in a configuration of {@code system} that are valid and probably not meant so: a sentence for each place. */
     default Map<Path, String> warnings(@Nullable NormalizedNode system) {
+        return Map.of();
+    }
+
+    /** What a change of {@code system} replaces that its author may not have meant to: a sentence for each place. */
+    default Map<Path, String> losses(TargetSnapshot before, TargetSnapshot after) {
         return Map.of();
     }
 

@@ -32,6 +32,11 @@ public interface Backend extends AutoCloseable {
     /** Why there is no connection, for the operator; empty while there is one, and while nothing is known yet. */
     String problem();
 
+    /** The fingerprint of the host key or certificate that it has shown in this session; empty for none. */
+    default String identity() throws BackendUnavailableException {
+        return "";
+    }
+
     /**
      * Makes one atomic change; returns when the backend has confirmed all of it.
      *

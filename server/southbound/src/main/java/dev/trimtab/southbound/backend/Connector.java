@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.backend;
 
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.TargetId;
+import java.util.function.Supplier;
 
 /** Opens connections to backends. */
 @FunctionalInterface
@@ -12,4 +14,14 @@ public interface Connector {
      * @param onSession called after each change of {@link Backend#session} or {@link Backend#problem}; returns quickly
      */
     Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession);
+
+    /** The same for a backend that is known by an {@linkplain Backend#identity identity}. Its pinned key then counts behind a renamed proxy. */
+    default Backend connect(TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
+        return connect(target, settings, onSession);
+    }
+
+    /** The backends behind each proxy. */
+    default Neighbours neighbours() {
+        return new Neighbours();
+    }
 }

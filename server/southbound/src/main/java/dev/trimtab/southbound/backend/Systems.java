@@ -24,6 +24,11 @@ public interface Systems {
     /** Makes the next Set correct the drift. */
     void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
 
+    /** Says that whoever answers at a system's address is the right system. The next Set deletes there what was meant for others. */
+    default void trust(String system) throws BackendRefusedException, BackendUnavailableException {
+        throw new BackendRefusedException("this adapter does not ask its systems who they are");
+    }
+
     /** The access that they have taken away and a configuration gives, as the values that would take it away there. */
     default List<Inspection.Difference> revocations(String configuration)
             throws BackendRefusedException, BackendUnavailableException {

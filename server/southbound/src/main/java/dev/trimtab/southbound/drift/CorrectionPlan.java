@@ -1,8 +1,11 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.StateReport;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,5 +28,18 @@ public record CorrectionPlan(
             case Observed.Unknown unknown ->
                 new CorrectionPlan(Checked.unknown(backend, unknown.reason()), false, hold);
         };
+    }
+
+    /** The same if the device's own host keys are imported first. */
+    public CorrectionPlan keeping(List<Path> hostKeys) {
+        return hostKeys.isEmpty()
+                ? this
+                : new CorrectionPlan(
+                        new Checked(
+                                checked.backend(),
+                                checked.drift().map(found -> found.without(hostKeys)),
+                                "the device keeps its own host key, which is imported first: " + StateReport.listed(hostKeys)),
+                        deletesMost,
+                        hold);
     }
 }

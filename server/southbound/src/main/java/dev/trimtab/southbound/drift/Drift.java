@@ -76,6 +76,12 @@ public record Drift(
                 compared.hasLostMost());
     }
 
+    /** The same without the differences in some places. */
+    Drift without(List<Path> places) {
+        List<Edit> rest = edits.stream().filter(edit -> !Nodes.isWithin(edit.path(), Set.copyOf(places))).toList();
+        return new Drift(checked, rest, count - edits.size() + rest.size(), unfit, leftovers, additions, unknown, orders, hasLostMost);
+    }
+
     /** Drift that can all be adopted. */
     public Drift(Instant checked, List<Edit> edits, int count) {
         this(checked, edits, count, List.of(), Set.of(), List.of(), List.of(), Map.of(), false);

@@ -10,6 +10,7 @@ import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -328,7 +329,7 @@ public final class DriftWatch implements Controller {
         long doubts = context.report().doubts();
         Observed observed = Observed.of(() -> {
             forgetRemovedEntries(given);
-            return drivers.get().check(given, lastComparison);
+            return drivers.get().check(given, false, lastComparison);
         });
         if (!context.sent().snapshots().equals(sent) || hold.isOn()) {
             return skip(CHANGING, SOON);
@@ -358,9 +359,10 @@ public final class DriftWatch implements Controller {
         if (backend.session() == 0) {
             return skip("there is no connection", interval);
         }
-        long doubts = context.report().doubts();
-        try {
-            PeriodicImport.Result found = imports.run(commits);
+        if (!hold.hasAsked(backend.session())) {
+            return skip("it has not been asked yet who it is", SOON);
+        }
+        long doubts = context.report().doubts(); try { PeriodicImport.Result found = imports.run(commits);
             coverage = Coverage.of(
                     context.targets().require(target).model(),
                     Stream.of(Path.ROOT),
@@ -381,9 +383,7 @@ public final class DriftWatch implements Controller {
         }
     }
 
-    /** An observed device is read in each new session, and after a transaction of somebody else. */
-    public void importIfDue(boolean isNewSession) {
-        if (isNewSession || imports.isBehind()) {
+    /** An observed device is read after a transaction of somebody else. */ public void importIfBehind() { if (imports.isBehind()) {
             check();
         }
     }
@@ -478,26 +478,21 @@ public final class DriftWatch implements Controller {
         // A change that waited at the time of the backup may have been undone since.
         List<Edit> unsent = hold.unsentInBackup(context.log(), confirmed, now);
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
-        Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
-            case Observed.Compared compared -> {
+        boolean hasMoved = hold.compare("").hasMoved();
+        Duration pause = switch (Observed.of(() -> drivers.get().check(given, true, null))) { case Observed.Compared compared -> {
                 Predicate<Edit> counts = edit -> Drift.keepsHold(edit, now, hold.isNewer(now));
-                int differences =
-                        show(compared, context.report().doubts(), counts).count();
-                List<Path> deletions = unsent.isEmpty()
-                        ? List.of()
-                        : Route.between(List.of(confirmed), now).removed();
-                if (differences == 0 && backend.systems().isPresent() && !compared.isConclusive()) {
+                List<Path> deletions = unsent.isEmpty() ? List.of() : Route.between(List.of(confirmed), now).removed();
+                int differences = show(compared.with(stillThere(deletions, confirmed)), context.report().doubts(), counts).count();
+                if (!hold.isOn()) {
+                    if (hasMoved && differences > 0) {
+                        backlog.correct(); // it is an empty replacement
+                    }
+                } else if (differences == 0 && backend.systems().isPresent() && !compared.isConclusive()) {
                     hold.keep(compared.remark(), false);
-                } else if (differences == 0 && !deletions.isEmpty()) {
-                    hold.keep(
-                            "it had not confirmed the deletion of " + deletions.size()
-                                    + " nodes at the time of the backup",
-                            false);
                 } else {
-                    hold.judge(compared, differences, backlog::correct);
+                    hold.judge(compared, differences);
                 }
-                yield interval;
-            }
+                yield interval; }
             case Observed.Unknown(Cause cause, String reason) -> {
                 hold.keep(reason, false);
                 yield skip(reason, pauseAfter(cause));
@@ -507,6 +502,23 @@ public final class DriftWatch implements Controller {
             backlog.signal();
         }
         return pause;
+    }
+
+    /** The differences at nodes whose deletion the backend had not confirmed at the time of the backup. It may have been undone since. */
+    private List<Edit> stillThere(List<Path> deletions, TargetSnapshot confirmed) {
+        List<Edit> found = !deletions.isEmpty() && Observed.of(() -> drivers.get().observe(confirmed, true)) instanceof Observed.Compared before
+                ? before.differences().toList()
+                : List.of();
+        return deletions.stream()
+                .flatMap(path -> Nodes.at(confirmed, path).stream())
+                .flatMap(node -> {
+                    Path path = node.instance().path();
+                    List<Edit> inside = found.stream().filter(edit -> Nodes.overlap(edit.path(), path)).toList();
+                    return inside.isEmpty()
+                            ? Stream.of(new Edit.Delete(path, JsonWriter.text(node.instance().schema(), node.node())))
+                            : inside.stream().filter(edit -> edit.before() != null);
+                })
+                .toList();
     }
 
     private Duration retryPause(int failed) {
@@ -627,4 +639,6 @@ public final class DriftWatch implements Controller {
             }
         }
     }
+
+
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -16,6 +17,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.observe.DeviceAccounts;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
@@ -54,11 +56,15 @@ final class DeviceDriver implements Driver {
     private final Hold hold;
     private final StartupSaver saver;
     private final long term;
+ private final Neighbours neighbours;
     private final ChangeSender sender;
 
     private final ResultRecorder recorder;
 
-    /** Null unless the device waits for a confirmation. */
+    /** The session in which the device was asked who it is. */
+ private long begun;
+
+ /** Null unless the device waits for a confirmation. */
     private @Nullable Provisional provisional;
 
     /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */
@@ -80,6 +86,7 @@ final class DeviceDriver implements Driver {
         this.setAside = setAside;
         this.hold = hold;
         this.term = parts.term();
+ this.neighbours = parts.neighbours();
         this.sender = new ChangeSender(context, backend);
 
         this.recorder = new ResultRecorder(context, backlog);
@@ -91,8 +98,28 @@ final class DeviceDriver implements Driver {
     }
 
     @Override
-    public Observed check(TargetSnapshot configuration, LastComparison last) {
-        return planner(context.state()).observe(configuration, false, last);
+    public Observed check(TargetSnapshot configuration, boolean isUnsent, @Nullable LastComparison last) {
+        return Observed.of(() -> {
+            long session = backend.session();
+            String identity = backend.identity();
+            DevicePlanner planner = planner(context.state());
+            Observed found = planner.observe(configuration, isUnsent, last);
+            if (found instanceof Observed.Compared compared && hold.needsAnswer(session)) {
+                DeviceRecognition.Answer answer = new DeviceRecognition(
+                                planner.state(), planner.reads(), hold.compare(identity), hold.others(identity))
+                        .of(configuration, compared);
+                requireSession(session);
+                hold.identify(session, identity, answer);
+            }
+            return found;
+        });
+    }
+
+    /** A new session may have another device at its end. */
+    private void requireSession(long session) throws BackendUnavailableException {
+        if (backend.session() != session) {
+            throw new BackendUnavailableException("the connection was lost");
+        }
     }
 
     DevicePlanner planner(DeliveryState state) {
@@ -134,25 +161,43 @@ final class DeviceDriver implements Driver {
         return true;
     }
 
-    /** The device learns the term before the comparison, so that no Set of a former leader arrives after that. Source: ADR 120. */
+    /** Asks who answers, and then tells the device the term: another device would refuse its own reconciler afterwards. */
     @Override
-    public Optional<Observed> begin() {
+    public Optional<Observed> begin() throws BackendUnavailableException {
         if (provisional != null) {
             provisional.commit().cancel(); // it may have gone out in the new session already
             provisional = null;
         }
         setAside.retry(false);
+        begun = backend.session();
+        Optional<Observed> found = identify();
         boolean isComparable = context.sent().unconfirmed().isEmpty()
                 && context.lateSets().remembered().isEmpty()
                 && context.policy().readsBack();
-        return context.sent()
-                .confirmed()
-                .filter(given -> isComparable
-                        && given.model().id().equals(context.settings().model()))
-                .map(given -> Observed.of(() -> {
+        return found.filter(_ -> isComparable && !hold.isOn() && !context.connection().isObserved())
+                .map(observed -> Observed.of(() -> {
+                    requireSession(begun);
                     sender.fence(term);
-                    return observe(given, false);
+                    return observed;
                 }));
+    }
+
+    /** Gives the comparison that has answered. A device without read-back is read only if there is a reason to doubt it. */
+    private Optional<Observed> identify() throws BackendUnavailableException {
+        String identity = backend.identity();
+        String proxy = context.connection().proxy();
+        boolean readsBack = context.policy().readsBack();
+        Optional<TargetSnapshot> given = context.sent().confirmed().or(() -> context.sent().snapshots().stream().findFirst());
+        boolean isRead = readsBack || proxy != null || hold.compare(identity).isNew();
+        Optional<Observed> found = given.filter(one -> isRead && one.model().id().equals(context.settings().model()))
+                .map(one -> check(one, false, null));
+        if (hold.needsAnswer(begun) && !hold.isOn()) {
+            if (proxy != null && neighbours.any(proxy, Neighbours.Neighbour::isAnother)) {
+                throw BackendUnavailableException.unfinished(Neighbours.reason(proxy));
+            }
+            hold.identify(begun, identity, given.isPresent() && readsBack ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY);
+        }
+        return found;
     }
 
     @Override
@@ -242,8 +287,8 @@ final class DeviceDriver implements Driver {
         if (!sent.isOurs()) {
             return new Outcome.Ended();
         }
-        sender.save(plan);
-        if (plan.change().isEmpty()) {
+        requireSession(begun);
+ sender.save(plan); if (plan.change().isEmpty()) {
             return confirmed(goal, plan, Evidence.of(plan), false);
         }
         TimedCommit commit = timer(goal);

@@ -28,9 +28,9 @@ public interface Driver {
      */
     Observed observe(TargetSnapshot configuration, boolean isUnsent);
 
-    /** As {@link #observe} for a drift check. The backend is always read, and the last result may stand for the same answer. */
-    default Observed check(TargetSnapshot configuration, LastComparison last) {
-        return observe(configuration, false);
+    /** As {@link #observe} for a drift check, which also tells the hold who answers. The last result may stand for the same answer. */
+    default Observed check(TargetSnapshot configuration, boolean isUnsent, @Nullable LastComparison last) {
+        return observe(configuration, isUnsent);
     }
 
     /** What an import would make of a configuration. */
@@ -46,8 +46,8 @@ public interface Driver {
     /** Whether another address may mean other systems. */
     boolean isKnownByAddress();
 
-    /** Begins a session. Gives a comparison with what the backend confirmed last, if that can spare it the whole configuration. */
-    Optional<Observed> begin();
+    /** Begins a session, which may begin a hold. Gives a comparison with what the backend confirmed last, if that can spare it the whole configuration. */
+    Optional<Observed> begin() throws BackendUnavailableException;
 
     /** Goes on with a change that was left {@link Outcome.Waiting}; empty if there is none. */
     default Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException {

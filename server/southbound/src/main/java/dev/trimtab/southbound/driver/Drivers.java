@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -36,7 +37,7 @@ public final class Drivers implements AutoCloseable {
     private record Identity(long session, boolean isAdapter) {}
 
     /** What both drivers work with. */
-    public record Parts(BackendContext context, Backend backend, Backlog backlog, long term) {}
+    public record Parts(BackendContext context, Backend backend, Backlog backlog, long term, Neighbours neighbours) {}
 
     public Drivers(Parts parts, SetAside setAside, Releases releases, Hold hold) {
         this.saver = new StartupSaver(parts.context(), parts.backend(), parts.term());

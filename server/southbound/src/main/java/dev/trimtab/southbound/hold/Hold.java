@@ -1,17 +1,14 @@
 package dev.trimtab.southbound.hold;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.core.log.BackendId;
-import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
@@ -19,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,20 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class Hold {
     private static final int VALUES_MAX = 20_000;
 
-    private static final Codec<Trust> TRUST = Codec.json(
-            trust -> JsonNodeFactory.instance
-                    .objectNode()
-                    .put("location", trust.location())
-                    .put("hold", trust.hold() == null ? null : trust.hold().name()),
-            (_, json) -> new Trust(
-                    json.path("location").asText(),
-                    json.hasNonNull("hold") ? Reason.valueOf(json.path("hold").asText()) : null));
+    
 
     private final ConfigStore store;
     private final boolean isObserved;
-    private final Table<Holds.Entry> table;
-
-    private final Table<Trust> locations;
+    private final Holds holds;
 
     private final String id;
     private final TargetId target;
@@ -48,13 +37,13 @@ public final class Hold {
     private final long restoredAt;
     private volatile @Nullable Reason reason;
     private boolean hasBegun;
+    private boolean isRestored = true;
 
-    /**
-     * Where a backend was when it was last trusted.
-     *
-     * @param hold why it must be compared even there; null if it need not
-     */
-    private record Trust(String location, @Nullable Reason hold) {}
+    /** The last session in which the backend was asked who it is, with the identity that it showed and the answer. */
+    private long session = -1;
+
+    private String shown = "";
+    private DeviceRecognition.Answer answer = DeviceRecognition.Answer.UNKNOWN;
 
     /** Why a backend is held. The names are stored. */
     public enum Reason {
@@ -64,7 +53,11 @@ public final class Hold {
         OBSERVED(Cause.OBSERVED, "the switch to managing it"),
         UNDONE_REMOVAL(Cause.OTHER, "the undo of its removal"),
         MIGRATION(Cause.OTHER, "its migration"),
-        UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import");
+        UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import"),
+ /** Its identity has changed, and it has not been read since. */
+ UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
+ REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
+ EXCHANGED(Cause.ANOTHER, "its last connection");
 
         private final Cause cause;
         private final String event;
@@ -82,22 +75,17 @@ public final class Hold {
             return event;
         }
 
-        /** A request for many targets ends only the holds that begin for many at once. */
-        public boolean endsOnRequest(boolean isOfMany) {
-            return !isOfMany || this == RESTORE || this == OBSERVED;
-        }
+        /** A request for many targets ends only the holds that begin for many at once. Another target's device has to be trusted expressly. */
+ public boolean endsOnRequest(boolean isOfMany, boolean isTrusted) { return isOfMany ? this == RESTORE || this == OBSERVED : isTrusted || this != EXCHANGED; }
     }
 
-    Hold(
-            ConfigStore store,
-            Table<Holds.Entry> table,
+    Hold(ConfigStore store, Holds holds,
             BackendId backend,
             String location,
             boolean isObserved,
             StateReport report) {
         this.store = store;
-        this.table = table;
-        this.locations = new Table<>(store, BackendRecords.LOCATIONS, TRUST);
+        this.holds = holds;
         this.id = Holds.id(backend);
         this.target = backend.target();
         this.location = location;
@@ -115,53 +103,103 @@ public final class Hold {
      * @param isBack whether an undo has brought its target back, and what was changed meanwhile has to stay
      */
     public synchronized void begin(boolean isRestored, boolean hasGotChanges, BooleanSupplier isBack) {
-        Trust trust = isObserved
-                ? new Trust(location, Reason.OBSERVED)
-                : locations
-                        .get(id)
-                        .or(() -> Optional.of(new Trust(location, Reason.UNDONE_REMOVAL))
-                                .filter(_ -> isBack.getAsBoolean()))
-                        .filter(last ->
-                                hasGotChanges || last.hold() == Reason.OBSERVED || last.hold() == Reason.UNDONE_REMOVAL)
-                        .orElse(new Trust(location, null));
-        locations.put(id, trust);
-        if (!isRestored) {
-            reason = Reason.UNRESTORED;
-        } else if (isObserved) {
-            endStoredHold();
-        } else {
-            reason = stored(trust);
-        }
+        this.isRestored = isRestored;
         hasBegun = true;
+        change(last -> {
+            HoldRecord here = last.location().equals(location) ? last : last.trusting(location, "");
+            if (isObserved) {
+                return here.heldFor(Reason.OBSERVED).with(Reading.DONE, last.values());
+            }
+            if (last.location().isEmpty()) {
+                return last.reason() == null && isBack.getAsBoolean() ? here.heldFor(Reason.UNDONE_REMOVAL) : here;
+            }
+            boolean outlasts = last.reason() == Reason.OBSERVED || last.reason() == Reason.UNDONE_REMOVAL || last.reason() == Reason.RESTORE;
+            return hasGotChanges || outlasts ? last : here.heldFor(null);
+        });
     }
 
-    private @Nullable Reason stored(Trust trust) {
-        if (table.get(id).filter(entry -> entry.state() != Holds.State.RELEASED).isPresent()) {
-            return Reason.RESTORE;
+    private void change(UnaryOperator<HoldRecord> change) {
+        holds.change(id, change);
+        reason = hasBegun ? storedReason() : null;
+    }
+
+    private @Nullable Reason storedReason() {
+        HoldRecord stored = holds.get(id);
+        if (!isRestored || isObserved || stored.suspicion() != null) {
+            return isRestored ? stored.suspicion() : Reason.UNRESTORED;
         }
-        boolean hasMoved = !trust.location().equals(location);
-        return hasMoved && (trust.hold() == null || trust.hold() == Reason.MIGRATION)
-                ? Reason.NEW_ADDRESS
-                : trust.hold();
+        return hasMoved(stored) && (stored.reason() == null || stored.reason() == Reason.MIGRATION) ? Reason.NEW_ADDRESS : stored.reason();
+    }
+
+    private boolean hasMoved(HoldRecord stored) {
+        return stored.reason() == Reason.UNDONE_REMOVAL || !(stored.location().isEmpty() || stored.location().equals(location));
     }
 
     /** Empty if it is not held. Until {@link #begin}, the records say whether it may be. */
     public synchronized Optional<Reason> reason() {
-        return Optional.ofNullable(hasBegun ? reason : stored(locations.get(id).orElse(new Trust(location, null))));
+        return Optional.ofNullable(hasBegun ? reason : storedReason());
     }
 
     public synchronized void afterUndoneImport() {
-        store(Reason.UNDONE_IMPORT);
+        change(last -> last.heldFor(Reason.UNDONE_IMPORT));
     }
 
     /** Holds the device while it has nodes that a correction would delete. */
     public synchronized void afterMigration() {
-        store(Reason.MIGRATION);
+        change(last -> last.heldFor(Reason.MIGRATION));
     }
 
-    private void store(Reason why) {
-        locations.put(id, new Trust(location, why));
-        reason = why;
+    /** The host key or certificate with which the backend was last trusted; empty for none. */
+    public String trustedIdentity() {
+        return holds.get(id).identity();
+    }
+
+    public synchronized boolean hasAsked(long present) { return session == present; }
+
+ /** Whether it is not known yet that the backend of a session is the right one. */
+    public synchronized boolean needsAnswer(long present) {
+        return session != present || answer.kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
+    }
+
+    /** How the backend's address and identity compare with the trusted ones. */
+    public synchronized DeviceRecognition.Identity compare(String identity) {
+        HoldRecord stored = holds.get(id);
+        boolean areKnown = !identity.isEmpty() && !stored.identity().isEmpty();
+        return new DeviceRecognition.Identity(
+                hasMoved(stored), areKnown && !identity.equals(stored.identity()), areKnown && identity.equals(stored.identity()));
+    }
+
+    public DeviceRecognition.Others others(String identity) {
+        return holds.others(location, identity);
+    }
+
+    /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
+    public synchronized void identify(long present, String identity, DeviceRecognition.Answer found) {
+        DeviceRecognition.Identity compared = compare(identity);
+        session = present;
+        shown = identity;
+        answer = found;
+        change(last -> switch (found.kind()) {
+            case SAME_OR_EMPTY -> last.trusting(location, identity);
+            case EXCHANGED -> last.suspected(Reason.EXCHANGED);
+            case ANOTHER -> last.suspected(compared.hasMoved() ? null : Reason.REPLACED);
+            case UNKNOWN -> compared.hasChanged() && !compared.hasMoved() && last.suspicion() == null ? last.suspected(Reason.UNIDENTIFIED) : last;
+        });
+    }
+
+    /** Whether a person has yet to say that this is the right backend, or the backend has to show it. */
+    public synchronized boolean mayBeAnother() {
+        HoldRecord stored = holds.get(id);
+        return stored.suspicion() != null || hasMoved(stored);
+    }
+
+    public boolean isAnother() {
+        return reason == Reason.EXCHANGED || reason == Reason.REPLACED;
+    }
+
+    /** The target whose device answers in this backend's place. */
+    public synchronized Optional<TargetId> otherTarget() {
+        return Optional.ofNullable(answer.other()).filter(_ -> isAnother());
     }
 
     public String location() {
@@ -172,9 +210,7 @@ public final class Hold {
         return reason != null;
     }
 
-    public boolean isAfterRestore() {
-        return reason == Reason.RESTORE;
-    }
+    public boolean isAfterRestore() { return isOn() && isComparable() && holds.get(id).reason() == Reason.RESTORE; }
 
     /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
     public boolean awaitsReview() {
@@ -213,7 +249,7 @@ public final class Hold {
 
     /** Whether a configuration was committed after the restore that holds the backend. */
     public boolean isNewer(TargetSnapshot configuration) {
-        return reason == Reason.RESTORE && configuration.transaction() >= restoredAt;
+        return isAfterRestore() && configuration.transaction() >= restoredAt;
     }
 
     public void requireImportable(TargetSnapshot present) {
@@ -232,32 +268,26 @@ public final class Hold {
         }
     }
 
-    private boolean mayBeAnotherDevice() {
-        return reason == Reason.NEW_ADDRESS || reason == Reason.UNDONE_REMOVAL;
-    }
-
     /**
-     * Ends the hold, or says why it goes on. The caller wakes the reconciler.
+     * Ends the hold if the backend is the right one and no harm is found. Otherwise it says why the hold goes on. The caller wakes the
+     * reconciler.
      *
      * @param differences how many of those that were found still count
-     * @param fill requests the whole configuration, for an empty replacement
      */
-    public synchronized void judge(Observed.Compared found, int differences, Runnable fill) {
-        boolean isVerified = reason != Reason.RESTORE
-                || (found.unfit().isEmpty()
+    public synchronized void judge(Observed.Compared found, int differences) {
+        Reason event = holds.get(id).reason();
+        boolean isVerified = event != Reason.RESTORE
+                || (reason == event && found.unfit().isEmpty()
                         && uses(Stream.concat(found.differences(), found.others().stream()))
                         && found.isConclusive());
-        if (mayBeAnotherDevice()
-                && differences > 0
-                && found.others().isEmpty()
-                && found.differences().allMatch(edit -> edit.before() == null)) {
-            fill.run();
-            release();
-        } else if (reason == Reason.MIGRATION && found.edits().stream().noneMatch(Edit.Delete.class::isInstance)) {
-            release();
-        } else if (differences > 0) {
-            keep("it differs from the configuration", !found.edits().isEmpty());
-        } else if (!isVerified || (reason == Reason.OBSERVED && !found.isConclusive())) {
+        boolean differs = event == Reason.MIGRATION && !mayBeAnother()
+                ? found.edits().stream().anyMatch(Edit.Delete.class::isInstance)
+                : differences > 0;
+        if (reason == Reason.EXCHANGED) {
+            keep("another target's device answers in its place", false);
+        } else if (differs) {
+            keep(isAnother() ? "it has other values, and so is another device" : "it differs from the configuration", !found.edits().isEmpty());
+        } else if (!isVerified || (event == Reason.OBSERVED && !isObserved && !found.isConclusive()) || (mayBeAnother() && session >= 0)) {
             keep("not all that it has can be compared", false);
         } else {
             release();
@@ -267,29 +297,39 @@ public final class Hold {
     /** Says why the hold goes on, unless somebody has corrected the backend. */
     public synchronized void keep(String why, boolean canAdopt) {
         Reason now = reason;
-        if (has(Holds.State.CORRECTED)) {
+        if (holds.get(id).reading() == Reading.CORRECTED && !isAnother()) {
             release();
         } else if (now != null) {
-            report.held(
-                    now.cause,
-                    "held since " + now.event + ", because " + why + ". It gets nothing until you "
-                            + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
-                            + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION
-                                    ? "run 'trimtab import " + target + "', or "
-                                    : canAdopt ? "adopt what it has, or " : "")
-                            + "run 'trimtab drift " + target
-                            + " --correct'");
+            report.held(now.cause, "held since " + now.event + ", because " + why + ". " + advice(now, canAdopt));
         }
     }
 
+    private String advice(Reason now, boolean canAdopt) {
+        String drift = "'trimtab drift " + target;
+        if (isObserved) {
+            return "Nothing is imported until the right device is back, or you run " + drift + " --adopt'";
+        }
+        String start = switch (now) {
+            case NEW_ADDRESS -> "you set the address back, or ";
+            case EXCHANGED, REPLACED -> "the right device is back, or you ";
+            default -> "you ";
+        };
+        return "It gets nothing until " + start
+                + (now == Reason.UNDONE_IMPORT || now == Reason.MIGRATION
+                        ? "run 'trimtab import " + target + "', or "
+                        : canAdopt ? "adopt what it has, or " : "")
+                + "run " + drift + " --correct" + (now == Reason.EXCHANGED ? " --trust " + target : "") + "'";
+    }
+
     /**
-     * Adds to the values that the backend uses: one that was adopted is no difference any more, and still unknown to its pool. Too many are as good as unknown.
+     * Adds to the values that the backend uses: one that was adopted is no difference any more, and still unknown to its pool. Too many are
+     * as good as unknown.
      *
      * @param edits what would lead the backend to its configuration, with all that others have configured
      * @return whether they are stored
      */
     private boolean uses(Stream<Edit> edits) {
-        Stream<String> earlier = table.get(id).stream().flatMap(entry -> entry.values().stream());
+        Stream<String> earlier = holds.get(id).values().stream();
         List<String> values = Stream.concat(
                         earlier,
                         edits.flatMap(edit -> Stream.ofNullable(edit.before())).flatMap(PoolValues::in))
@@ -299,10 +339,7 @@ public final class Hold {
         if (values.size() > VALUES_MAX) {
             return false;
         }
-        table.update(
-                id,
-                entry -> entry.map(one ->
-                        new Holds.Entry(one.state() == Holds.State.UNREAD ? Holds.State.HELD : one.state(), values)));
+        change(last -> last.with(last.reading() == Reading.UNREAD ? Reading.DONE : last.reading(), values));
         return true;
     }
 
@@ -312,30 +349,23 @@ public final class Hold {
      * @param freesValues whether pools may hand out the values that the backend used
      */
     public synchronized void correct(boolean freesValues) {
+        if (mayBeAnother()) {
+            answer = DeviceRecognition.Answer.SAME_OR_EMPTY;
+            change(last -> last.trusting(location, shown));
+        }
         if (freesValues) {
-            table.remove(id);
+            change(last -> last.with(Reading.DONE, List.of()));
+        }
+        if (holds.get(id).reading() == Reading.DONE) {
             release();
-        } else if (has(Holds.State.UNREAD)) {
-            table.update(id, entry -> entry.map(one -> new Holds.Entry(Holds.State.CORRECTED, one.values())));
-        } else if (!has(Holds.State.CORRECTED)) {
-            release();
+        } else {
+            change(last -> last.with(Reading.CORRECTED, last.values()));
         }
     }
 
     private void release() {
-        locations.put(id, new Trust(location, null));
-        endStoredHold();
-        reason = reason == Reason.UNRESTORED ? reason : null;
-    }
-
-    private void endStoredHold() {
-        table.update(
-                id,
-                entry -> entry.filter(one -> !one.values().isEmpty())
-                        .map(one -> new Holds.Entry(Holds.State.RELEASED, one.values())));
-    }
-
-    private boolean has(Holds.State state) {
-        return table.get(id).filter(entry -> entry.state() == state).isPresent();
+        change(last -> last.trusting(location, hasMoved(last) ? shown : last.identity())
+                .heldFor(isObserved ? Reason.OBSERVED : null)
+                .with(Reading.DONE, last.values()));
     }
 }

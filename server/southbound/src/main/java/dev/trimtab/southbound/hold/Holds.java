@@ -6,96 +6,113 @@ import dev.trimtab.core.candidate.UsedValues;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The stored holds of all backends, and the values that those used at the restore. Thread-safe; calls block. */
 public final class Holds implements UsedValues {
-
     private static final int CHANGES_AT_ONCE = 1000;
-
-    private static final Codec<Entry> CODEC =
-            Codec.text(entry -> entry.state() + " " + String.join(" ", entry.values()), text -> {
-                List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
-                return new Entry(State.valueOf(words.getFirst()), words.subList(1, words.size()));
-            });
+    private static final int DECODED_MAX = 20_000;
 
     private final ConfigStore store;
     private final Function<TargetId, Set<String>> backends;
-    private final Table<Entry> table;
+    private final Supplier<Stream<TargetSnapshot>> sent;
+    private final Table<HoldRecord> table;
 
-    /** The names are stored. */
-    enum State {
-        /** Held, and nobody knows which values it uses. */
-        UNREAD,
-
-        /** Corrected while it was unread. It is released after one more try to read it. */
-        CORRECTED,
-        HELD,
-        RELEASED
-    }
-
-    record Entry(State state, List<String> values) {}
-
-    public Holds(ConfigStore store, Function<TargetId, Set<String>> backends) {
+    /** Takes the configurations that were sent to any backend, by which devices are recognised. */
+    public Holds(ConfigStore store, Function<TargetId, Set<String>> backends, Supplier<Stream<TargetSnapshot>> sent) {
         this.backends = backends;
         this.store = store;
-        this.table = new Table<>(store, BackendRecords.HOLDS, CODEC);
+        this.sent = sent;
+        this.table = new Table<>(store, BackendRecords.LOCATIONS, HoldRecord.CODEC).cached(DECODED_MAX);
+    }
+
+    /** Up to 0.6.0, the hold after a restore had a record of its own: its state, and then the values. */
+    public void convertOldRecords() {
+        for (Table.Row<String> old : new Table<>(store, BackendRecords.OLD_HOLDS, Codec.TEXT).rows()) {
+            List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(old.value());
+            String state = words.getFirst();
+            HoldRecord rest = get(old.id())
+                    .with(state.equals("HELD") || state.equals("RELEASED") ? Reading.DONE : Reading.valueOf(state), words.subList(1, words.size()));
+            commit(List.of(old.removal(), table.change(old.id(), state.equals("RELEASED") ? rest : rest.heldFor(Hold.Reason.RESTORE))));
+        }
     }
 
     /** Holds these backends, before their reconcilers start. The values from an earlier restore stay. */
     public void begin(List<BackendId> backends) {
-        for (List<BackendId> some : Lists.partition(backends, CHANGES_AT_ONCE)) {
-            if (!store.change(some.stream()
-                    .map(one -> table.change(
-                            id(one),
-                            new Entry(
-                                    State.UNREAD,
-                                    table.get(id(one)).map(Entry::values).orElse(List.of()))))
-                    .toList())) {
-                throw new IllegalStateException("the holds were changed before delivery started");
-            }
+        convertOldRecords();
+        for (List<String> some : Lists.partition(backends.stream().map(Holds::id).toList(), CHANGES_AT_ONCE)) {
+            commit(some.stream()
+                    .map(id -> table.change(id, get(id).heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, get(id).values())))
+                    .toList());
+        }
+    }
+
+    private void commit(List<RecordChange> changes) {
+        if (!store.change(changes)) {
+            throw new IllegalStateException("the holds were changed before delivery started");
         }
     }
 
     /** The hold of one backend, which may be over or never have begun. */
     public Hold of(BackendId backend, String location, boolean isObserved, StateReport report) {
-        return new Hold(store, table, backend, location, isObserved, report);
+        return new Hold(store, this, backend, location, isObserved, report);
     }
 
+    /** Whether a backend is held after a restore. */
     public boolean has(BackendId backend) {
-        return table.get(id(backend))
-                .filter(entry -> entry.state() != State.RELEASED)
-                .isPresent();
+        return get(id(backend)).reason() == Hold.Reason.RESTORE;
     }
 
     static String id(BackendId backend) {
         return backend.target() + "#" + backend.name();
     }
 
+    HoldRecord get(String id) {
+        return table.get(id).orElse(HoldRecord.NONE);
+    }
+
+    void change(String id, UnaryOperator<HoldRecord> change) {
+        table.update(id, present -> Optional.of(change.apply(present.orElse(HoldRecord.NONE))));
+    }
+
+    /** The other targets, as a device at a location and with an identity is compared with them. Two targets may share one location. */
+    DeviceRecognition.Others others(String location, String identity) {
+        return new DeviceRecognition.Others(
+                sent,
+                other -> table.rows(other + "#").stream()
+                        .map(Table.Row::value)
+                        .allMatch(one -> !one.location().equals(location)
+                                && (identity.isEmpty() || one.identity().isEmpty() || one.identity().equals(identity))));
+    }
+
     @Override
     public Set<String> at(Set<TargetId> targets) {
         Set<String> used = new HashSet<>();
-        for (Table.Row<Entry> row : table.rows()) {
-            int mark = row.id().indexOf('#');
-            var target = new TargetId(row.id().substring(0, mark));
-            if (targets.contains(target)
-                    && backends.apply(target).contains(row.id().substring(mark + 1))) {
-                Entry entry = row.value();
-                if (entry.state() == State.UNREAD) {
+        for (TargetId target : targets) {
+            for (String name : backends.apply(target)) {
+                HoldRecord stored = get(id(new BackendId(target, name)));
+                if (stored.reading() == Reading.UNREAD) {
                     throw new Failure.FailedPrecondition(
                                     "no value is allocated while a backend that may get it is held after a restore and cannot be read,"
                                             + " since it may use the value already. Wait for it, give the value yourself, or accept that risk with 'trimtab drift --correct'")
                             .asException();
                 }
-                used.addAll(entry.values());
+                used.addAll(stored.values());
             }
         }
         return used;

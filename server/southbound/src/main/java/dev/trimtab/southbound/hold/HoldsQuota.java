@@ -6,6 +6,6 @@ import dev.trimtab.southbound.records.BackendRecords;
 /** The store's room for the {@link Holds}. */
 public final class HoldsQuota extends RecordQuota {
     public HoldsQuota() {
-        super(BackendRecords.HOLDS, "records of backends that were held after a restore", 64);
+        super(BackendRecords.LOCATIONS, "records of the identities and holds of backends", 64);
     }
 }

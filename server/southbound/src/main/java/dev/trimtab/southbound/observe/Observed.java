@@ -79,6 +79,12 @@ public sealed interface Observed {
             return Stream.concat(edits.stream(), unfit.stream());
         }
 
+        /** The same with more differences. */
+        public Compared with(List<Edit> more) {
+            return new Compared(Stream.concat(edits.stream(), more.stream()).distinct().toList(), unfit, leftovers, additions, unknown, kept, returned, orders,
+                    hasLostMost, others, isConclusive, deletesMost, remark);
+        }
+
         Compared withoutOthers() {
             return new Compared(
                     List.copyOf(edits),

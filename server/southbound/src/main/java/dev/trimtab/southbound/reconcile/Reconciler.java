@@ -148,15 +148,14 @@ public final class Reconciler {
             drift.ask(); // the comparison decides whether the hold ends
             return 0;
         }
-        if (context.connection().isObserved()) {
-            drift.importIfDue(isNewSession);
-            isNewSession = false;
-            onConfirmed.run();
-            return 0;
-        }
         if (isNewSession) {
             beginSession(driver);
             return round(); // that took time
+        }
+        if (context.connection().isObserved()) {
+            drift.importIfBehind();
+            onConfirmed.run();
+            return 0;
         }
         Instant now = context.clock().instant();
         long wait = reconcile(driver, intended, now);
@@ -192,9 +191,12 @@ public final class Reconciler {
         return present != 0;
     }
 
-    private void beginSession(Driver driver) throws InterruptedException {
+    private void beginSession(Driver driver) throws BackendUnavailableException, InterruptedException {
         turn.await(context.hasChangesWaiting());
-        if (driver.begin().orElse(null) instanceof Observed.Compared found
+        Observed observed = driver.begin().orElse(null);
+        if (context.connection().isObserved()) {
+            drift.check();
+        } else if (observed instanceof Observed.Compared found
                 && found.isConclusive()
                 && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(context.sent().confirmed().orElse(null));

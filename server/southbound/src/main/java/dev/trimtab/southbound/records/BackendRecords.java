@@ -10,7 +10,7 @@ import java.util.List;
 /** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
 public record BackendRecords(
         DeviceMemory memory, PriorValues prior, Deletions deletions, ImportedPaths imports, Table<String> unsaved) {
-    public static final String HOLDS = "holds/";
+    public static final String OLD_HOLDS = "holds/";
     public static final String LOCATIONS = "locations/";
     public static final String SET_ASIDE = "services/set-aside/";
     static final String FACTS = "devices/";
@@ -34,7 +34,7 @@ public record BackendRecords(
 
     public static void remove(RecordStore store, TargetId target) {
         for (String prefix :
-                List.of(HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED)) {
+                List.of(OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()
                             || row.id().startsWith("#")

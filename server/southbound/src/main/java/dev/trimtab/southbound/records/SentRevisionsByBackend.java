@@ -80,6 +80,13 @@ public final class SentRevisionsByBackend {
         return List.copyOf(all.values());
     }
 
+    /** As {@link #all}, with repetitions, and as the backends got them. */
+    public synchronized Stream<TargetSnapshot> sent() {
+        return Stream.concat(
+                List.copyOf(held.values()).stream().flatMap(one -> one.snapshots().stream()),
+                replayed.values().stream().flatMap(found -> found.values().stream()).toList().stream());
+    }
+
     private Collection<TargetSnapshot> snapshots(BackendId backend) {
         Map<Revision, TargetSnapshot> found = replayed.remove(backend);
         return found == null ? Set.of() : found.values();

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -431,6 +432,19 @@ public final class StateReport {
                 .toList();
     }
 
+    public synchronized List<String> systems() {
+        return systems.stream().map(SystemHealth::name).toList();
+    }
+
+    /** The systems in whose place another one answers. */
+    public synchronized List<String> heldSystems() {
+        return systems.stream().filter(SystemHealth::isAnother).map(SystemHealth::name).toList();
+    }
+
+    public synchronized Optional<String> otherTarget(String system) {
+        return systems.stream().filter(one -> one.name().equals(system) && !one.otherTarget().isEmpty()).map(SystemHealth::otherTarget).findFirst();
+    }
+
     /** Whether a system behind the backend cannot be asked what it holds. */
     public synchronized boolean hasUnverifiableSystem() {
         return systems.stream().anyMatch(system -> system.status() == SystemHealth.Status.NOT_VERIFIED);
@@ -444,7 +458,8 @@ public final class StateReport {
     private synchronized Edit sync(String ofBackend) {
         sync = ofBackend;
         progress = ofBackend.equals("pending") ? progress : "";
-        return leaf("sync", ofBackend.equals("in-sync") ? confirmed() : ofBackend);
+        boolean isHeld = !ofBackend.equals("refused") && systems.stream().anyMatch(SystemHealth::isAnother);
+ return leaf("sync", isHeld ? "held" : ofBackend.equals("in-sync") ? confirmed() : ofBackend);
     }
 
     private String confirmed() {

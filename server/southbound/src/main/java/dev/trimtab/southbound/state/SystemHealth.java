@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  * @param leaves what else the adapter says, as {@code trimtab-adapter} has it: {@code since}, {@code reason}, {@code cause}, {@code address}
  * @param leftBehind objects that the adapter found with its mark, and leaves alone
  * @param alarms the leaves of each entry of that list
+ * @param otherTarget whose system answers in its place; empty for none. It is not published
  */
 record SystemHealth(
         String name,
         Status status,
         Map<String, String> leaves,
         List<String> leftBehind,
-        List<Map<String, String>> alarms) {
-    static final String ALARM = "alarm";
+        List<Map<String, String>> alarms, String otherTarget) { static final String ALARM = "alarm";
     static final String LEFT_BEHIND = "left-behind";
     private static final int LEFT_BEHIND_MAX = 100;
     static final int ALARMS_MAX = 100;
@@ -74,8 +74,10 @@ record SystemHealth(
                         .collect(Collectors.toMap(
                                 leaf -> leaf, leaf -> told.path(leaf).asText())),
                 told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList(),
-                alarms(told.path(ALARM)));
-    }
+                alarms(told.path(ALARM)), told.path("other-target").asText()); }
+
+ /** Whether another system answers in its place. */
+ boolean isAnother() { return Cause.ANOTHER.word().equals(leaves.get("cause")); }
 
     /** An adapter of its own process may say anything, and one wrong entry must not hide the system's status. */
     private static List<Map<String, String>> alarms(JsonNode list) {

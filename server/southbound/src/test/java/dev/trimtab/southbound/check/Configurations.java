@@ -155,7 +155,13 @@ final class Configurations {
         return change(now, values(Nodes.written(now.snapshot(), edits)), Lineage.importFrom(BackendId.DEFAULT));
     }
 
-    static Values values(TargetSnapshot snapshot) {
+    /** The configuration of another target that has imported a device. */
+ static TargetSnapshot ofNeighbour(Values device) {
+   return new TargetSnapshot(new TargetId("neighbour"), SERVED, Revision.NONE.next(), 0, Instant.EPOCH,
+      Nodes.written(first().snapshot(), List.of(new Edit.Put(Path.ROOT, device.json(), null))).intended());
+ }
+
+ static Values values(TargetSnapshot snapshot) {
         return Values.NONE.merged("/", JsonWriter.text(MODEL.root(), snapshot.root()));
     }
 

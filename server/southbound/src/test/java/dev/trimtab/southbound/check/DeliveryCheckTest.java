@@ -47,6 +47,8 @@ class DeliveryCheckTest {
             ORDERED_LIST    | CORRECT | false | change rule[a]/action=drop, failed_read, undo 1
             ORDERED_LIST    | REPORT | false | service rule[s]/action=log, change rule[a]/action=drop, colleague -rule[a], undo 2
             LIST            | REPORT | true  | import, colleague port[b]/mtu=1400, undo 1, undo 2, correct
+            LEAF            | CORRECT | false | import, exchange, change motd=u, timer, exchange
+            LEAF            | ADOPT | false | failed_read, exchange, change motd=u, timer
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

@@ -110,7 +110,8 @@ final class Explorer {
     /** Empty if the step is not possible. */
     Optional<World> next(World from, Step step) {
         return unjudged(from, step).map(next -> {
-            next.judge().judge(step, from.scene(), next.told(), next.scene());
+            Judge.judgeOtherDevice(shape, next.server().otherDevice(), next.scene());
+ next.judge().judge(step, from.scene(), next.told(), next.scene());
             return new World(
                     next.server(),
                     next.judge(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges each step by the device, by the configuration and by what the user was told. It knows nothing of the planner.
- * docs/concepts/delivery-check.md has the six rules, whose numbers begin each verdict. Not thread-safe.
+ * docs/concepts/delivery-check.md has the rules, whose numbers begin each verdict. Not thread-safe.
  */
 public final class Judge {
     private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");
@@ -110,7 +110,13 @@ public final class Judge {
         judgeState(after);
     }
 
-    private void note(Step step, Scene before, Told told, Scene after) {
+    /** @param other what the device of another target has while it answers; null while the right one does */
+ static void judgeOtherDevice(Shape shape, @Nullable Values other, Scene scene) {
+   require(other == null || other.equals(shape.device().edited("host=n")), "7 a device gets what was meant for another", String.valueOf(other));
+   require((other != null) == scene.state().message().startsWith("another device"), "7 a device is taken for the wrong one", scene.state().toString());
+ }
+
+ private void note(Step step, Scene before, Told told, Scene after) {
         int undone = step.kind() == Step.Kind.UNDO ? Integer.parseInt(step.argument()) : 0;
         boolean isImport = imports.contains(undone) || step.kind().compareTo(Step.Kind.IMPORT) >= 0;
         if (after.transactions() > before.transactions()) {

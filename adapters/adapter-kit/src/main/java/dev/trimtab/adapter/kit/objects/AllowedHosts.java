@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.AdapterContext;
-import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Locale;
@@ -13,7 +13,7 @@ interface AllowedHosts {
     /** For an adapter in a process of its own, whose network is for its operator to restrict. */
     AllowedHosts ALL = (_, _) -> {};
 
-    void require(TargetId target, URI endpoint) throws BackendRefusedException;
+    void require(TargetId target, URI endpoint) throws BackendException;
 
     /** Checks the endpoints that are URLs of HTTP or WebSocket. What other endpoints stand for, only their client knows. */
     static AllowedHosts of(AdapterContext context, SharedClient client) {

@@ -105,4 +105,7 @@ public interface ClientContext {
     default Optional<Path> origin(ObjectKey key) {
         return Optional.empty();
     }
+
+    /** Fails while another system answers at an address. A client asks before it reads a system for its {@link SharedClient#inspector}. */
+    default void requireRecognised(URI system) throws BackendUnavailableException {}
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -44,7 +45,9 @@ final class Driver {
     private final Refusals refusals;
     private final Portions portions;
     private final DriftPolicy drift;
-    private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
+ private final Recognizer recognizer;
+    private final Instant firstTold;
+ private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
     Driver(
@@ -55,8 +58,8 @@ final class Driver {
             Duration repeatAfter,
             Clock clock,
             Portions portions,
-            DriftPolicy drift) {
-        this.drift = drift;
+            DriftPolicy drift, Recognizer recognizer) { this.drift = drift;
+ this.recognizer = recognizer;
         this.portions = portions;
         this.fence = fence;
         this.system = system;
@@ -65,6 +68,8 @@ final class Driver {
         this.others = new ForeignObjects(system, client);
         this.repeatAfter = repeatAfter;
         this.clock = clock;
+ // Behind a proxy, the neighbours in other adapters have to start before anything is repeated.
+ this.firstTold = ProxiedUri.proxy(system).isPresent() ? clock.instant() : Instant.EPOCH;
         this.refusals = new Refusals(repeatAfter, clock);
     }
 
@@ -80,8 +85,12 @@ final class Driver {
         List<ObjectKey> present = at(endpoint, ledger.present(system, goal));
         Plan whole = Plan.of(at(endpoint, goal.objects(), overwritten), overwritten, present.reversed(), ledger);
         Set<String> refused = new TreeSet<>();
-        var plan = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
-        if (!plan.isEmpty()) {
+        var due = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
+ if (!due.isEmpty()) {
+   recognizer.verify(target, system, due.puts());
+ }
+ Plan plan = recognizer.besideOtherRoutes(target, system, due);
+ if (!plan.isEmpty()) {
             checkOtherTargets(target, plan.puts());
             client.check(endpoint, plan.puts(), plan.deletes());
             portions.put(target, endpoint, plan, goal);
@@ -169,7 +178,9 @@ final class Driver {
         return new Plan(puts, plan.returned(), plan.deletes());
     }
 
-    private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
+    
+
+ private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
         Map<URI, SystemContent> checked = new HashMap<>(Map.of(system, new SystemContent(puts, _ -> false, List.of())));
         client.checkOtherTargets(new Combination(checked, ledgers.heldFor(target)));
         BackendRefusedException refusal =
@@ -400,7 +411,7 @@ final class Driver {
     }
 
     private void repeat(Ledger ledger, ObjectKey key) {
-        Instant told = toldAt.getOrDefault(key, Instant.EPOCH);
+        Instant told = toldAt.getOrDefault(key, firstTold);
         if (!told.isAfter(clock.instant().minus(repeatAfter))) {
             ledger.doubt(key);
         }

@@ -81,7 +81,7 @@ final class Endpoints {
     }
 
     /** @throws BackendRefusedException when the target may not use one of them */
-    void require(TargetId target, Collection<URI> endpoints) throws BackendRefusedException {
+    void require(TargetId target, Collection<URI> endpoints) throws BackendException {
         for (URI endpoint : endpoints) {
             hosts.require(target, endpoint);
         }

@@ -24,14 +24,15 @@ final class LedgerContext implements ClientContext {
     private final Fence fence;
     private final Storage storage;
     private final DriftPolicy drift;
+ private final Recognizer recognizer;
 
     LedgerContext(
             Ledgers ledgers,
             List<ObjectKind> kinds,
             Consumer<URI> onChange,
             Fence fence,
-            Storage storage,
-            DriftPolicy drift) {
+            Storage storage, DriftPolicy drift, Recognizer recognizer) {
+ this.recognizer = recognizer;
         this.drift = drift;
         this.storage = storage;
         this.fence = fence;
@@ -73,7 +74,10 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
-    public Fence fence() {
+    public void requireRecognised(URI system) throws BackendUnavailableException { recognizer.requireRecognised(system); }
+
+ @Override
+ public Fence fence() {
         return fence;
     }
 

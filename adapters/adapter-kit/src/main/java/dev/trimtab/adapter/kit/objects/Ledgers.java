@@ -245,4 +245,22 @@ final class Ledgers {
                 .flatMap(ledger -> ledger.identifier(key))
                 .or(() -> Optional.ofNullable(unverified.get(key)).map(LedgerEntry::identifier));
     }
+
+    /** What other endpoints were sent under the name of an object, for any target. */
+    Stream<WantedObject> namesakes(ObjectKey key) {
+        return owners.namesakes(key).flatMap(other -> owning(other).flatMap(ledger -> ledger.lastSent(other)).stream());
+    }
+
+    boolean hasOtherSystems(URI system) {
+        return owners.hasOthers(system);
+    }
+
+    /** The objects of a kind that a system was sent, for any target. */
+    Stream<WantedObject> sent(URI system, ObjectKind kind) {
+        return ledgers.values().stream()
+                .filter(ledger -> ledger.isPresent(system))
+                .flatMap(ledger -> ledger.present(system).stream()
+                        .filter(key -> key.kind().equals(kind) && key.endpoint().equals(system))
+                        .flatMap(key -> ledger.lastSent(key).stream()));
+    }
 }

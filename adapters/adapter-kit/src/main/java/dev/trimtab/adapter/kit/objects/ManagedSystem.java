@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ final class ManagedSystem implements AutoCloseable {
     private final Clock clock = Clock.systemUTC();
     private final SharedClient client;
     private final Ledgers ledgers;
-    private final AllowedHosts hosts;
+    private final Recognizer recognizer;
     private final SystemsHealth health;
     private final Endpoints endpoints;
     private final Fence fence;
@@ -67,12 +68,12 @@ final class ManagedSystem implements AutoCloseable {
             SharedClient client,
             Ledgers ledgers,
             SystemsHealth health,
-            AllowedHosts hosts,
-            Fence fence,
+            Recognizer recognizer, Fence fence,
             DriftPolicy drift,
             Runnable wake) {
         this.address = address;
-        this.hosts = hosts;
+        this.recognizer = recognizer;
+ recognizer.watch(address);
         this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
@@ -90,10 +91,7 @@ final class ManagedSystem implements AutoCloseable {
                         ledgers,
                         fence,
                         settings.repeatAfter(),
-                        clock,
-                        portions,
-                        drift),
-                hosts);
+                        clock, portions, drift, recognizer), recognizer);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
     }
@@ -136,15 +134,13 @@ final class ManagedSystem implements AutoCloseable {
         return at >= 0 && objects.get(at).equals(object);
     }
 
-    /** Hands a target's objects to this system's new route, if it is one. */
+    /** Hands a target's objects to this system's new route, if it is one. Nothing is deleted by a route that has lost them all. */
     void reroute(TargetId target, Reroute reroute) throws BackendException {
-        if (!reroute.isSameSystem(target, client.forTarget(target), ledgers.of(target), hosts)) {
-            return;
-        }
-        lock.lock();
-        try {
-            client.reroute(reroute.keys());
-            ledgers.reroute(target, reroute);
+        recognizer.verify(target, reroute);
+ boolean isSame = reroute.isSameSystem(target, recognizer.evidence());
+ if (!isSame && !reroute.hasLostAll(target, recognizer.evidence())) { return; }
+ lock.lock(); try { if (isSame) { client.reroute(reroute.keys()); ledgers.reroute(target, reroute); } else {
+ reroute.keys().keySet().stream().filter(key -> key.kind().isReadable()).forEach(key -> ledgers.of(target).noteReleased(address, key)); }
             unfinished.remove(target);
         } finally {
             saveAndUnlock(ledgers.of(target));
@@ -263,10 +259,7 @@ final class ManagedSystem implements AutoCloseable {
     boolean isAllowed(TargetId target) {
         try {
             endpoints.require(target, List.of(address));
-            return true;
-        } catch (BackendRefusedException e) {
-            return false;
-        }
+            return true; } catch (BackendException e) { return false; }
     }
 
     /** Marks drifted objects in the ledger, so that they are sent again. */
@@ -274,6 +267,15 @@ final class ManagedSystem implements AutoCloseable {
         lock.lock();
         try {
             endpoints.compare(target, true);
+        } finally {
+            saveAndUnlock(ledgers.of(target));
+        }
+    }
+
+    void trust(TargetId target) throws BackendException {
+        lock.lock();
+        try {
+            recognizer.trust(target, address);
         } finally {
             saveAndUnlock(ledgers.of(target));
         }
@@ -386,9 +388,8 @@ final class ManagedSystem implements AutoCloseable {
         boolean isConcerned =
                 !wantedObjects(target).isEmpty() || ledgers.of(target).isPresent(address);
         BackendException failure = null;
-        try {
-            endpoints.findLate(target);
-        } catch (BackendException e) {
+ try { if (isConcerned) { recognizer.verify(target, address, List.of()); } } catch (BackendException e) { assignments.checked(target, e); return false; }
+ try { endpoints.findLate(target); } catch (BackendException e) {
             failure = e; // one endpoint out of reach; the others are repaired
         }
         try {
@@ -408,7 +409,7 @@ final class ManagedSystem implements AutoCloseable {
 
     private void askForAlarms(TargetId target) {
         try {
-            health.alarms(target, address, client.alarms(target, address));
+            health.alarms(target, address, Stream.concat(recognizer.alarm(target, address).stream(), client.alarms(target, address).stream()).toList());
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("the system does not tell its faults");
         }
@@ -443,8 +444,7 @@ final class ManagedSystem implements AutoCloseable {
         lock.lock();
         try {
             boolean isUnused = targets().isEmpty();
-            if (isUnused) {
-                client.disconnect(address);
+            if (isUnused) { recognizer.forget(address); client.disconnect(address);
             }
             return isUnused;
         } finally {

@@ -39,7 +39,9 @@ public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements C
         return name.endsWith(DISPLACED);
     }
 
-    ObjectKey displaced() {
+    ObjectKey at(URI other) { return new ObjectKey(kind, other, name); }
+
+ ObjectKey displaced() {
         return new ObjectKey(kind, endpoint, name + DISPLACED);
     }
 

@@ -22,6 +22,7 @@ import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -67,7 +68,7 @@ public final class ObjectsBackend implements Backend {
     private final ObjectsSettings settings;
     private final Set<URI> forgotten;
     private final Ledgers ledgers;
-    private final AllowedHosts hosts;
+    private final Recognizer recognizer;
     private final Map<URI, Watched> systems = new ConcurrentHashMap<>();
     private final Function<TargetId, Set<String>> adapters;
     private final Map<TargetId, TargetTranslator> translators = new ConcurrentHashMap<>();
@@ -127,8 +128,7 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
                 new FileStorage(folder.resolve("deliveries")),
                 forgotten,
-                AllowedHosts.ALL,
-                _ -> Set.of(),
+                AllowedHosts.ALL, new Neighbours(), _ -> Set.of(),
                 Fence.NONE);
     }
 
@@ -169,8 +169,7 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
                 context.storage(),
                 forgotten,
-                AllowedHosts.of(context, client),
-                context::adapters,
+                AllowedHosts.of(context, client), context.access().proxies().neighbours(), context::adapters,
                 context.fence());
     }
 
@@ -181,8 +180,7 @@ public final class ObjectsBackend implements Backend {
             Ledgers ledgers,
             Storage storage,
             Set<URI> forgotten,
-            AllowedHosts hosts,
-            Function<TargetId, Set<String>> adapters,
+            AllowedHosts hosts, Neighbours neighbours, Function<TargetId, Set<String>> adapters,
             Fence fence)
             throws IOException {
         this.fence = fence;
@@ -197,11 +195,11 @@ public final class ObjectsBackend implements Backend {
         this.ledgers = ledgers;
         this.storage = storage;
         this.drift = new DriftPolicy(storage);
-        this.hosts = hosts;
+        this.recognizer = new Recognizer(client, ledgers, hosts, health, storage, neighbours);
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
         }
-        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence, storage, drift));
+        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence, storage, drift, recognizer));
     }
 
     @Override
@@ -219,6 +217,7 @@ public final class ObjectsBackend implements Backend {
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
         drift.set(target, info.reportsDrift());
         drift.noteChange(target, info);
+ recognizer.configure(target, configuration.json());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
@@ -348,7 +347,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change) {
         var previews = new Previews(
-                client.forTarget(target), target, ledgers.of(target), hosts, drift.withPolicy(target, change));
+                client.forTarget(target), target, ledgers.of(target), recognizer, drift.withPolicy(target, change));
         if (!translation.markedSecrets().isEmpty()) {
             List<Preview> outdated = previews.of(
                     translator(target).preview(configurations.getOrDefault(target, MissingNode.getInstance())));
@@ -382,7 +381,7 @@ public final class ObjectsBackend implements Backend {
     @Override
     public Optional<Observer> observer() {
         return Optional.of(
-                new ObjectsObserver(client, ledgers, hosts, drift, this::translator, configurations::containsKey));
+                new ObjectsObserver(client, ledgers, recognizer, drift, this::translator, configurations::containsKey));
     }
 
     /** A system that cannot be read keeps its drift, and holds up no other. */
@@ -396,6 +395,16 @@ public final class ObjectsBackend implements Backend {
                 health.checked(target, system, e);
             }
         }
+    }
+
+    @Override
+    public void trust(TargetId target, String system) throws BackendException {
+        Watched watched = systems.values().stream()
+                .filter(one -> one.system().address().toString().equals(system) && health.concerns(target, one.system().address()))
+                .findFirst()
+                .orElseThrow(() -> new BackendRefusedException("the target has no such system"));
+        watched.system().trust(target);
+        watched.wake();
     }
 
     private Translator translator(TargetId target) {
@@ -476,6 +485,7 @@ public final class ObjectsBackend implements Backend {
             watched(address).system().release(target);
         });
         translators.remove(target);
+ recognizer.configure(target, null);
         configurations.remove(target);
         states.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
@@ -607,7 +617,8 @@ public final class ObjectsBackend implements Backend {
     @Override
     public synchronized void close() {
         systems.values().forEach(system -> system.watch().finish());
-        client.close(); // what waits for an answer ends here
+        recognizer.close();
+ client.close(); // what waits for an answer ends here
         if (isResumed) {
             systems.values().forEach(system -> system.watch().join());
         }
@@ -628,10 +639,7 @@ public final class ObjectsBackend implements Backend {
                     settings,
                     client,
                     ledgers,
-                    health,
-                    hosts,
-                    fence,
-                    drift,
+                    health, recognizer, fence, drift,
                     () -> wake(address));
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {

@@ -25,11 +25,11 @@ final class Previews {
     private final SystemClient client;
     private final TargetId target;
     private final Ledger ledger;
-    private final AllowedHosts hosts;
+    private final Recognizer hosts;
     private final ChangeInfo change;
     private final Comparison comparison;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts, ChangeInfo change) {
+    Previews(SystemClient client, TargetId target, Ledger ledger, Recognizer hosts, ChangeInfo change) {
         this.change = change;
         this.target = target;
         this.hosts = hosts;
@@ -79,8 +79,8 @@ final class Previews {
                 + client.unverifiable()
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
-        try {
-            return reroute.isSameSystem(target, client, ledger, hosts)
+        try { hosts.verify(target, reroute);
+ return reroute.isSameSystem(target, hosts.evidence())
                     ? Optional.of(new Preview(reroute.to().toString(), text, false))
                     : Optional.empty();
         } catch (BackendException e) {

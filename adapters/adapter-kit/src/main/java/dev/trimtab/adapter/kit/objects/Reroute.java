@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.connections.Recognition;
 import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -83,31 +83,36 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
     }
 
     /**
-     * Reads by the new route. It leads to the same system if no object is missing there, and under another name if one of them is also
-     * as it was sent. An object that the old route lacks too is drift, and does not count.
+     * Reads by the new route. It leads to the same system if no object is missing there, and under another name if one of them is also as it
+     * was sent. An object that the old route lacks too is drift, and does not count.
      *
-     * @throws BackendRefusedException if only the proxy is new, and an object is missing
+     * @throws BackendRefusedException if only the proxy is new, and it leads to another system or an object is missing
      */
-    boolean isSameSystem(TargetId target, SystemClient client, Ledger ledger, AllowedHosts hosts)
-            throws BackendException {
-        List<ObjectKey> sample = sample(client);
-        hosts.require(target, to);
-        Map<ObjectKey, JsonNode> held =
-                read(client, to, sample.stream().map(keys::get).toList());
-        List<ObjectKey> missing =
-                sample.stream().filter(key -> !held.containsKey(keys.get(key))).toList();
-        if (missing.isEmpty() || (!held.isEmpty() && oldRouteLacks(missing, target, client, hosts))) {
-            return keepsAddress()
-                    || sample.stream()
-                            .anyMatch(key ->
-                                    isHeld(client, ledger.settledBody(key).orElse(null), held.get(keys.get(key))));
+    boolean isSameSystem(TargetId target, Evidence evidence) throws BackendException {
+        SystemClient client = evidence.client().forTarget(target);
+        List<WantedObject> sample = sample(client).stream().flatMap(key -> evidence.ledgers().of(target).lastSent(key).stream()).toList();
+        Map<ObjectKey, JsonNode> held = evidence.read(target, to, sample);
+        List<WantedObject> missing = sample.stream().filter(object -> !held.containsKey(object.key().at(to))).toList();
+        List<WantedObject> shown = evidence.shown(target, to, sample);
+        boolean hasOwn = shown.stream().anyMatch(evidence::isProof);
+        boolean hasForeign = !hasOwn && !sample.isEmpty() && !evidence.foreign(target, to, Set.of(from), Evidence.SAMPLE).isEmpty();
+        boolean isAnother = new Recognition(hasOwn, hasForeign, true, !hasOwn && held.size() > shown.size() && sample.stream().anyMatch(evidence::isProof)
+                && !oldRouteHas(held, sample, target, evidence)).isAnother();
+        if (!isAnother && (missing.isEmpty() || (!held.isEmpty() && oldRouteHas(Map.of(), missing, target, evidence)))) {
+            return keepsAddress() || !shown.isEmpty();
         }
         if (keepsAddress()) {
-            throw new BackendRefusedException(to + " may be another system than " + from + ": there is no "
-                    + client.nameInLog(Objects.requireNonNull(keys.get(missing.getFirst())))
+            throw new BackendRefusedException(to + " may be another system than " + from + ": "
+                    + (missing.isEmpty() ? "its objects have other values" : "there is no " + client.nameInLog(missing.getFirst().key().at(to)))
                     + ". Check the proxy. To move to another system, remove the endpoint first");
         }
         return false;
+    }
+
+    /** Whether the old route lacks all objects, as after a reinstallation. It may lead to the system that gets them now. */
+    boolean hasLostAll(TargetId target, Evidence evidence) {
+        List<WantedObject> sample = evidence.any(from).stream().filter(object -> keys.containsKey(object.key())).toList();
+        return !sample.isEmpty() && oldRouteHas(Map.of(), sample, target, evidence);
     }
 
     /** The objects to compare, by their present keys. A bulk writer's are used only if there are no others, and only one portion. */
@@ -124,31 +129,22 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
                 : single;
     }
 
-    private boolean oldRouteLacks(List<ObjectKey> objects, TargetId target, SystemClient client, AllowedHosts hosts) {
+    /** Whether the old route has just this under the names of some objects. What cannot be read is not absent. */
+    private boolean oldRouteHas(Map<ObjectKey, JsonNode> atNewRoute, List<WantedObject> objects, TargetId target, Evidence evidence) {
         try {
-            hosts.require(target, from);
-            return read(client, from, objects).isEmpty();
-        } catch (BackendException e) {
-            return false; // what cannot be read is not absent
+            Map<ObjectKey, JsonNode> held = new HashMap<>();
+            evidence.read(target, from, objects).forEach((key, body) -> held.put(key.at(to), body));
+            return held.equals(atNewRoute);
+        } catch (BackendException _) {
+            return false;
         }
-    }
-
-    private static Map<ObjectKey, JsonNode> read(SystemClient client, URI system, List<ObjectKey> objects)
-            throws BackendException {
-        Map<ObjectKey, JsonNode> held = new HashMap<>();
-        for (List<ObjectKey> some : new Comparison(client).reads(objects)) {
-            held.putAll(client.probe(system, some));
-        }
-        return held;
     }
 
     boolean keepsAddress() {
         return ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));
     }
 
-    private static boolean isHeld(SystemClient client, @Nullable JsonNode sent, @Nullable JsonNode held) {
-        return sent != null && held != null && client.isHeld(sent, held);
-    }
+    
 
     /** The changes of objects, with an update or nothing in place of each pair that only changes a proxy. */
     static List<ObjectChange> merge(List<ObjectChange> changes) {

@@ -134,4 +134,12 @@ public interface SharedClient extends AutoCloseable {
 
     @Override
     void close();
+
+    /**
+     * Whether the kit asks each system who it is, at each check and before each write. It then reads a few objects with {@link
+     * SystemClient#probe}. Always the same answer. Source: ADR 148.
+     */
+    default boolean mayBeExchanged() {
+        return usesProxies() && !convergesInBackground();
+    }
 }

@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Speaks to systems of one sort. Thread-safe; calls block until the system answered.
@@ -244,5 +246,27 @@ public interface SystemClient extends SharedClient {
     /** What the log calls an object that was written or deleted. */
     default String nameInLog(ObjectKey key) {
         return key.toString();
+    }
+
+    /** What the system calls itself, such as a database's id; empty if it has no such name. Only reads. */
+    default Optional<String> identity(URI system) throws BackendException {
+        return Optional.empty();
+    }
+
+    /**
+     * The names of the objects of a readable kind that a system has, whoever made them. By them the kit finds the objects that were meant
+     * for another system, and tells no system a name that it does not know.
+     */
+    default Collection<String> names(URI system, ObjectKind kind) throws BackendException {
+        return List.of();
+    }
+
+    /** The nodes that a configuration suspends, and to which the accepted objects still give service. Calls no system. */
+    default List<Path> suspensions(List<WantedObject> accepted, ConfigNode configuration) {
+        List<WantedObject> next = withSuspensions(accepted, configuration);
+        return IntStream.range(0, accepted.size())
+                .filter(i -> !accepted.get(i).equals(next.get(i)))
+                .mapToObj(i -> accepted.get(i).origin())
+                .toList();
     }
 }

@@ -87,9 +87,7 @@ record SystemWriter(
         try {
             endpoints.drive(target, nothing);
         } catch (BackendException e) {
-            if (isUnfinished(e)) {
-                throw e;
-            }
+            if (isUnfinished(e) && !(isForgotten && ((BackendUnavailableException) e).isAnother())) { throw e; }
             giveUp(target, e);
         }
     }

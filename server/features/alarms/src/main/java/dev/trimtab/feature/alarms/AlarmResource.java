@@ -23,6 +23,7 @@ import dev.trimtab.feature.alarms.list.Grouping;
 import dev.trimtab.feature.alarms.list.Sources;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Backends;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
 
 /** {@code /api/v1/alarms}: the raised alarms as people read them, the worst first and grouped by their causes. */
 record AlarmResource(
-        Kernel kernel, AlarmList list, Sources sources, BackendAlarms backends, Function<String, String> advice) {
+        Kernel kernel, AlarmList list, Sources sources, BackendAlarms backends, Backends connected, Function<String, String> advice) {
     private static final int LISTED_MAX = 1000;
     private static final int BENEATH_MAX = 50;
     private static final int ID_LENGTH = 10;
@@ -161,6 +162,16 @@ record AlarmResource(
         return counts;
     }
 
+    /** An alarm's own text is for all who may read its target, so it names no other. */
+    private String otherTarget(AlarmId id, AlarmRights rights) {
+        return Optional.of(id)
+                .filter(_ -> id.type().equals(BackendAlarms.EXCHANGED.name()))
+                .flatMap(_ -> connected.otherTarget(id.target(), id.qualifier()))
+                .filter(other -> rights.mayRead(Resource.of(other)))
+                .map(other -> ". The one that answers belongs to " + other)
+                .orElse("");
+    }
+
     private AlarmDto dto(AlarmGroup group, AlarmRights rights) {
         Alarm alarm = group.top();
         AlarmId id = alarm.id();
@@ -171,9 +182,7 @@ record AlarmResource(
                 id.target().value(),
                 id.type(),
                 id.qualifier(),
-                alarm.severity().word(),
-                alarm.text(),
-                advice.apply(id.type()),
+                alarm.severity().word(), alarm.text() + otherTarget(id, rights), advice.apply(id.type()),
                 alarm.page(),
                 alarm.raised(),
                 alarm.changed(),

@@ -193,7 +193,7 @@ public final class AlarmsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Running now = running.get();
-        var resource = new AlarmResource(kernel, now.list(), now.sources(), backendAlarms, now::advice);
+        var resource = new AlarmResource(kernel, now.list(), now.sources(), backendAlarms, backends, now::advice);
         api.routes().answer(AlarmsApi.LIST_ALARMS, resource::list);
         api.routes().answer(AlarmsApi.GET_ALARM, resource::get);
         api.routes().answer(AlarmsApi.TEST_ALARM_ROUTE, trial::post);

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -45,7 +46,10 @@ public final class GnmiConnector implements Connector {
     }
 
     @Override
-    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+    public Neighbours neighbours() { return proxies.neighbours(); }
+
+ @Override
+ public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
         ConnectionSettings.Embedded adapter = settings.adapter();
         Dialer dialer = adapter == null
                 ? new NetworkDialer(settings, contexts, credentials, proxies, messageBytesMax, reports)

@@ -22,8 +22,7 @@ record DeviceDialer(
         Supplier<SshDialer> ssh,
         CallHome callHome,
         ConnectionSettings settings,
-        CredentialSource source,
-        int replyBytesMax) {
+        CredentialSource source, Supplier<String> trustedKey, int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     NetconfSession open() throws IOException {
         NetconfSettings netconf = requireNonNull(settings.netconf());
@@ -33,7 +32,7 @@ record DeviceDialer(
                 var session = new NetconfSession(
                         settings.callsHome()
                                 ? callHome.open(settings, credentials())
-                                : ssh.get().open(SshAddress.of(address, settings), settings, credentials()),
+                                : ssh.get().open(SshAddress.of(address, settings), settings, credentials(), trustedKey.get()),
                         netconf.offersBase11(),
                         settings.requestTimeout(),
                         replyBytesMax);

@@ -57,7 +57,10 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
-    public boolean arbitrates() {
+    public String identity() throws BackendUnavailableException { return connection.require().session().identity(); }
+
+ @Override
+ public boolean arbitrates() {
         return false;
     }
 

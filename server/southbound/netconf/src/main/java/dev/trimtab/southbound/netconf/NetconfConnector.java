@@ -47,14 +47,17 @@ public final class NetconfConnector implements Connector, AutoCloseable {
     }
 
     @Override
-    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) { return connect(target, settings, () -> "", onSession); }
+
+ @Override
+ public Backend connect(TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
         var last = new AtomicReference<@Nullable XmlData>();
         Supplier<XmlData> codec = () -> {
             models.apply(target).ifPresent(model -> last.set(codecs.asMap().computeIfAbsent(model, XmlData::new)));
             return Optional.ofNullable(last.get()).orElseThrow(() -> Targets.notFound(target));
         };
         var connection = new NetconfConnection(
-                new DeviceDialer(this::ssh, routes.callHome(), settings, credentials, replyBytesMax),
+                new DeviceDialer(this::ssh, routes.callHome(), settings, credentials, identity, replyBytesMax),
                 requireNonNull(settings.netconf()),
                 leadership,
                 onSession);

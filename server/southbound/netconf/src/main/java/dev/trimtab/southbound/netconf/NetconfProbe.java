@@ -50,6 +50,6 @@ public record NetconfProbe(ConnectionSettings settings, CredentialSource credent
     }
 
     private DeviceDialer dialer(SshDialer ssh) {
-        return new DeviceDialer(() -> ssh, routes.callHome(), settings, credentials, REPLY_BYTES_MAX);
+        return new DeviceDialer(() -> ssh, routes.callHome(), settings, credentials, () -> "", REPLY_BYTES_MAX);
     }
 }

@@ -116,17 +116,13 @@ public final class CallHome implements AutoCloseable {
         return callers.reversed().keySet().stream().filter(key -> !owners.containsKey(key));
     }
 
-    /** The callers without a target, the newest call first. */
-    public synchronized List<Status> unknown() {
-        return unknownKeys()
-                .limit(unknownMax)
-                .map(key -> requireNonNull(callers.get(key)).status())
-                .toList();
-    }
+    /** The callers without a target, the newest call first. A second device with the key of a connected one is among them. */
+ public synchronized List<Status> unknown() {
+ return callers.reversed().entrySet().stream().flatMap(one -> one.getValue().unused(owners.containsKey(one.getKey()))).limit(unknownMax).toList(); }
 
     /** The key of a device that has called, or does so within the connect timeout. */
     public HostKey hostKey(ConnectionSettings settings) throws IOException {
-        return await(settings, _ -> true).status().key();
+        return await(settings, _ -> true).key();
     }
 
     /** Opens a session, after waiting up to the connect timeout for a call. A target's device takes only that target's login. */

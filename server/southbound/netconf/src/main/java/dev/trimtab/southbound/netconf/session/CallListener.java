@@ -1,23 +1,26 @@
 package dev.trimtab.southbound.netconf.session;
 
+import com.google.common.util.concurrent.RateLimiter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.session.ClientSession;
-import org.apache.sshd.client.session.SessionFactory;
 import org.apache.sshd.common.AttributeRepository;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.io.IoAcceptor;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.core.CoreModuleProperties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Accepts connections, and runs the SSH key exchange on each as the client. It never logs in. Thread-safe. */
 final class CallListener implements AutoCloseable {
@@ -28,7 +31,13 @@ final class CallListener implements AutoCloseable {
     private static final AttributeRepository.AttributeKey<PublicKey> FIRST_KEY =
             new AttributeRepository.AttributeKey<>();
 
-    private final SshClient client = SshClients.create();
+    private static final AttributeRepository.AttributeKey<String> FAILURE = new AttributeRepository.AttributeKey<>();
+ private static final Logger LOG = LoggerFactory.getLogger(CallListener.class);
+
+ /** Port scans must not fill the log. */
+ private final RateLimiter warnings = RateLimiter.create(0.2);
+
+ private final SshClient client = SshClients.create();
     private final Map<Session, Future<?>> handshakes = new ConcurrentHashMap<>();
     private final IoAcceptor acceptor;
 
@@ -50,15 +59,22 @@ final class CallListener implements AutoCloseable {
             }
 
             @Override
-            public void sessionClosed(Session session) {
-                endHandshake(session);
-            }
+            public void sessionException(Session session, Throwable failure) { session.setAttribute(FAILURE, String.valueOf(failure.getMessage())); }
+
+ @Override
+ public void sessionClosed(Session session) {
+   if (endHandshake(session) && warnings.tryAcquire()) {
+     LOG.atWarn().addKeyValue("from", session.getRemoteAddress())
+        .addKeyValue("reason", Objects.requireNonNullElse(session.getAttribute(FAILURE), "the connection was closed, or timed out"))
+        .log("the SSH handshake of a caller has failed");
+   }
+ }
         });
         CoreModuleProperties.SOCKET_BACKLOG.set(client, HANDSHAKES_MAX);
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, KEEPALIVE);
         CoreModuleProperties.HEARTBEAT_NO_REPLY_MAX.set(client, KEEPALIVES_MISSED_MAX);
         client.start();
-        acceptor = client.getIoServiceFactory().createAcceptor(new SessionFactory(client));
+        acceptor = client.getIoServiceFactory().createAcceptor(client.getSessionFactory());
         try {
             acceptor.bind(address);
         } catch (IOException | RuntimeException e) {
@@ -83,7 +99,8 @@ final class CallListener implements AutoCloseable {
     /** False if it had ended already, as at a renewal of the session's keys. */
     private boolean endHandshake(Session session) {
         Future<?> timeout = handshakes.remove(session);
-        return timeout != null && timeout.cancel(false);
+        if (timeout != null) { timeout.cancel(false); }
+ return timeout != null;
     }
 
     @Override

@@ -7,65 +7,100 @@ import dev.trimtab.core.target.ConnectionSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.PublicKey;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.kex.KexProposalOption;
+import org.apache.sshd.common.util.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of one device that calls home: one that is logged in, and a newer one that is not yet. Thread-safe. */
+/** The connections of one device that calls home: one that is logged in, and newer ones that are not. Devices from one image may share a host key, so a newer call is used only when the older one no longer answers. Thread-safe. */
 final class Caller {
     /** After this, a connection that no session uses is closed. */
     private static final Executor AFTER_IDLE_TIME =
             CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES, Thread::startVirtualThread);
 
-    private final PublicKey key;
-    private final AtomicReference<@Nullable ClientSession> waiting = new AtomicReference<>();
+    private static final int WAITING_MAX = 8;
+ private static final String KEEPALIVE = "keepalive@openssh.com";
+
+ private final PublicKey key;
+    /** The oldest first. */
+ private final Deque<Call> waiting = new ConcurrentLinkedDeque<>();
+
+ /** The addresses that have called while the device answered from another one, or from the same. */
+ private final Set<String> twins = ConcurrentHashMap.newKeySet();
+
     private final Set<Transport> channels = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ClientSession loggedIn;
-    private volatile String address = "";
-    private volatile Instant lastCall = Instant.EPOCH;
-    private String login = "";
+    private volatile @Nullable Call last;
+ private String login = "";
+ private String mark = "";
+
+ private record Call(ClientSession session, String address, Instant time) {}
 
     Caller(PublicKey key) {
         this.key = key;
     }
 
     void called(ClientSession session) {
-        address = ((InetSocketAddress) session.getRemoteAddress()).getAddress().getHostAddress();
-        lastCall = Instant.now();
-        close(waiting.getAndSet(session));
+        var call = new Call(session, ((InetSocketAddress) session.getRemoteAddress()).getAddress().getHostAddress(), Instant.now());
+        waiting.removeIf(one -> !one.session().isOpen());
+        waiting.addLast(call);
+        last = call;
+        if (waiting.size() > WAITING_MAX) {
+            Optional.ofNullable(waiting.pollFirst()).ifPresent(oldest -> close(oldest.session()));
+        }
     }
 
-    CallHome.Status status() {
-        return new CallHome.Status(HostKey.of("call-home", key), address, lastCall, isConnected());
+    HostKey key() {
+        return HostKey.of("call-home", key);
+    }
+
+    /** The calls that are not logged in, the newest first. Without a target, a device is also listed while it is logged in or away. */
+    Stream<CallHome.Status> unused(boolean hasTarget) {
+        List<Call> open = waiting.reversed().stream().filter(one -> one.session().isOpen()).toList();
+        Stream<Call> calls = hasTarget ? open.stream().filter(one -> twins.contains(one.address()) && isLoggedIn()) : open.isEmpty() ? Stream.ofNullable(last) : open.stream();
+        return calls.map(one -> new CallHome.Status(key(), one.address(), one.time(), isConnected()));
     }
 
     boolean isConnected() {
-        return isOpen(waiting.get()) || isLoggedIn();
+        return waiting.stream().anyMatch(one -> one.session().isOpen()) || isLoggedIn();
     }
 
     boolean isLoggedIn() {
         return isOpen(loggedIn);
     }
 
-    /** Logs in on the newest call, if one waits. Only a successful login closes the connection before it. */
+    /** Logs in on the oldest call that waits, unless the connection in use answers. Only a successful login closes the connection before it. */
     synchronized void answer(ConnectionSettings settings, Credentials credentials) throws IOException {
         if (!KnownHosts.ofAnyHost(credentials).has(key)) {
             throw new IOException(
                     "its host key is not accepted yet. If it is the device's, store the credentials again with 'trimtab credentials set "
                             + credentials.name() + " ... --ssh-host " + KeyUtils.getFingerPrint(key) + "'");
         }
-        ClientSession call = waiting.get();
-        if (call == null || !call.isOpen()) {
+        waiting.removeIf(one -> !one.session().isOpen());
+        Call next = waiting.peekFirst();
+        if (next == null) {
             return;
         }
+        if (answers(loggedIn, settings.connectTimeout())) {
+            if (twins.size() > WAITING_MAX) { twins.clear(); }
+            waiting.forEach(one -> twins.add(one.address()));
+            return;
+        }
+        ClientSession call = next.session();
         if (call.getNegotiatedKexParameter(KexProposalOption.ALGORITHMS).endsWith("-sha1")
                 && !requireNonNull(settings.netconf()).allowsSha1()) {
             throw new IOException(
@@ -81,11 +116,28 @@ final class Caller {
         ClientSession older = loggedIn;
         loggedIn = call;
         login = loginOf(credentials);
-        waiting.compareAndSet(call, null);
+        mark = twins.contains(next.address()) ? " from " + next.address() : "";
+        waiting.remove(next);
         close(older);
     }
 
-    /** Opens one more session on the newest connection. SSH cannot change the user of a connection. */
+    /** A refusal of the request is an answer too. */
+    private static boolean answers(@Nullable ClientSession session, Duration timeout) {
+        if (session == null || !session.isOpen()) {
+            return false;
+        }
+        try {
+            Buffer request = session.createBuffer(SshConstants.SSH_MSG_GLOBAL_REQUEST);
+            request.putString(KEEPALIVE);
+            request.putBoolean(true);
+            session.request(KEEPALIVE, request, timeout);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Opens one more session. SSH cannot change the user of a connection. */
     synchronized Transport open(ConnectionSettings settings, Credentials credentials) throws IOException {
         answer(settings, credentials);
         ClientSession session = loggedIn;
@@ -97,7 +149,7 @@ final class Caller {
             throw new IOException("its call had another login and was closed; it has to call again");
         }
         Transport channel = SshClients.subsystem(
-                session, requireNonNull(settings.netconf()).sshSubsystem(), settings.connectTimeout());
+                session, requireNonNull(settings.netconf()).sshSubsystem(), settings.connectTimeout(), mark);
         channels.add(channel);
         var _ = channel.closed().thenRunAsync(() -> release(channel, session), AFTER_IDLE_TIME);
         return channel;
@@ -115,8 +167,7 @@ final class Caller {
     }
 
     void hangUp() {
-        close(waiting.get());
-        close(loggedIn);
+        waiting.forEach(one -> close(one.session())); close(loggedIn);
     }
 
     private static boolean isOpen(@Nullable ClientSession session) {

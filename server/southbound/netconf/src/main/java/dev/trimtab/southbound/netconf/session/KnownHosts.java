@@ -13,8 +13,12 @@ import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 
 /** The keys that the file {@code known_hosts} of some credentials pins for one host. */
 record KnownHosts(List<PublicKey> keys) {
-    static KnownHosts of(Credentials credentials, SshAddress address) {
-        return of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
+    /** Behind a proxy without a pinned key, such as a renamed one, the device's last key counts if it is pinned for any route. */
+    static KnownHosts of(Credentials credentials, SshAddress address, String trustedKey) {
+        KnownHosts own = of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
+        return own.keys.isEmpty() && address.proxy() != null
+                ? new KnownHosts(ofAnyHost(credentials).keys.stream().filter(key -> KeyUtils.getFingerPrint(key).equals(trustedKey)).toList())
+                : own;
     }
 
     /** For a device that calls home, whose address proves nothing. */

@@ -78,7 +78,10 @@ public final class NetconfSession implements AutoCloseable {
         return hello.sessionId();
     }
 
-    public boolean isBase11() {
+    /** See {@link Transport#identity}. */
+ public String identity() { return transport.identity(); }
+
+ public boolean isBase11() {
         return isBase11;
     }
 

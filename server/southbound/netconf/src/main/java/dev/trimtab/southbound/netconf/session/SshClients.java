@@ -20,6 +20,7 @@ import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.SshException;
+import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.session.Session;
@@ -47,7 +48,8 @@ final class SshClients {
         client.setKeyExchangeFactories(client.getKeyExchangeFactories().stream()
                 .sorted(Comparator.comparing(exchange -> exchange.getName().startsWith(SLOW_KEY_EXCHANGE)))
                 .toList());
-        client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+        client.setSessionFactory(new PreambleSession.Factory(client));
+ client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         CoreModuleProperties.NIO_WORKERS.set(client, 2);
         CoreModuleProperties.TCP_NODELAY.set(client, true);
@@ -99,7 +101,7 @@ final class SshClients {
     }
 
     /** Opens a channel. Closing it leaves the connection open. */
-    static Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
+    static Transport subsystem(ClientSession session, String name, Duration timeout, String mark) throws IOException {
         ChannelSubsystem channel = session.createSubsystemChannel(name);
         channel.setErr(OutputStream.nullOutputStream());
         try {
@@ -111,6 +113,6 @@ final class SshClients {
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
         var _ = closed.thenRun(() -> Thread.startVirtualThread(() -> channel.close(false)));
-        return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
+        return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed, KeyUtils.getFingerPrint(session.getServerKey()) + mark);
     }
 }

@@ -88,12 +88,13 @@ public final class SshDialer implements AutoCloseable {
     /**
      * Logs in.
      *
+     * @param trustedKey the fingerprint of the key that the device had last; empty for none
      * @throws dev.trimtab.connections.CredentialsException if a file is missing or wrong
      */
-    public Transport open(SshAddress address, ConnectionSettings settings, Credentials credentials) throws IOException {
+    public Transport open(SshAddress address, ConnectionSettings settings, Credentials credentials, String trustedKey) throws IOException {
         Duration timeout = settings.connectTimeout();
         NetconfSettings netconf = requireNonNull(settings.netconf());
-        var contact = new Contact(KnownHosts.of(credentials, address), netconf.allowsSha1());
+        var contact = new Contact(KnownHosts.of(credentials, address, trustedKey), netconf.allowsSha1());
         ClientSession session = connect(credentials.require("username").token(), address, timeout, contact);
         try {
             PublicKey shown = requireNonNull(contact.shown().get());
@@ -159,7 +160,7 @@ public final class SshDialer implements AutoCloseable {
     }
 
     private Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
-        Transport transport = SshClients.subsystem(session, name, timeout);
+        Transport transport = SshClients.subsystem(session, name, timeout, "");
         open.add(transport);
         var _ = transport.closed().thenRun(() -> {
             open.remove(transport);

@@ -8,5 +8,6 @@ import java.util.concurrent.CompletableFuture;
  * The bytes of one session.
  *
  * @param closed completes when the connection has ended; to complete it ends the connection
+ * @param identity the fingerprint of the host key, with a mark if a second device has that key
  */
-public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed) {}
+public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed, String identity) {}

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.junit.jupiter.api.AfterEach;
@@ -98,15 +99,26 @@ class CallHomeTest {
                 .hasMessageContaining("another program uses this port");
     }
 
-    /** A new device calls. It refuses every login. */
+    @Test
+    void callerIsListedAfterALongLineBeforeItsVersion() throws Exception {
+        HostKey key = call(BuiltinDHFactories.ecdhp256, "MSG-ID: DEVICE-CONN-INFO|HOST-KEY: ssh-rsa " + "A".repeat(700));
+
+        assertThat(callHome.unknown()).extracting(CallHome.Status::key).containsExactly(key);
+    }
+
     private HostKey call(BuiltinDHFactories keyExchange) throws Exception {
+        return call(keyExchange, "");
+    }
+
+    /** A new device calls. It refuses every login. */ private HostKey call(BuiltinDHFactories keyExchange, String preamble) throws Exception {
         KeyPair key = KeyPairGenerator.getInstance("EC").generateKeyPair();
         SshServer device = parts.keep(SshServer.setUpDefaultServer());
         device.setHost(LOOPBACK.getHostAddress());
         device.setKeyPairProvider(KeyPairProvider.wrap(key));
         device.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(keyExchange)));
         device.setPasswordAuthenticator((_, password, _) -> !passwords.add(password));
-        device.start();
+        CoreModuleProperties.SERVER_EXTRA_IDENTIFICATION_LINES.set(device, preamble);
+ device.start();
         parts.keep(device.getIoServiceFactory().createConnector(device.getSessionFactory()))
                 .connect(new InetSocketAddress(LOOPBACK, port), null, null);
         return callHome.hostKey(settings(KeyUtils.getFingerPrint(key.getPublic()), "standard"));

@@ -1,0 +1,357 @@
+package dev.trimtab.adapter.kit.objects;
+
+import java.net.URI;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.adapter.kit.SystemAlarm;
+import dev.trimtab.adapter.kit.SystemsHealth;
+import dev.trimtab.connections.Recognition;
+import dev.trimtab.connections.proxy.Neighbours;
+import dev.trimtab.connections.proxy.ProxiedUri;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks each system whether it is the one that the adapter has written to, and keeps everything from another one. As the allow-list, it
+ * refuses such a system by its last answer. Thread-safe. Source: ADR 148.
+ */
+final class Recognizer implements AllowedHosts, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Recognizer.class);
+    private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
+    private static final int STRAYS_MAX = BulkWriter.PORTION_MAX;
+    private static final int NAMED_MAX = 10;
+
+    private final SharedClient client;
+    private final Ledgers ledgers;
+    private final AllowedHosts hosts;
+    private final SystemsHealth health;
+    private final Neighbours neighbours;
+    private final Routes routes;
+    private final Evidence evidence;
+    private final Map<URI, Known> systems = new ConcurrentHashMap<>();
+    private final Map<URI, Set<ObjectKey>> strays = new ConcurrentHashMap<>();
+    private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
+
+    /** What is known of one system. Its monitor is held while the system is asked. */
+    private final class Known implements Neighbours.Neighbour {
+        private final URI system;
+        private final Runnable leave;
+        private volatile boolean isAnother;
+        private boolean isTrusted;
+        private Instant searchAt = Instant.MIN;
+
+        Known(URI system) {
+            this.system = system;
+            this.leave = neighbours.add(ProxiedUri.proxy(system).orElse(""), this);
+        }
+
+        @Override
+        public boolean isAnother() {
+            for (TargetId target : ledgers.targets().stream().filter(one -> ledgers.of(one).isPresent(system)).limit(1).toList()) {
+                try {
+                    var _ = ask(target, system, List.of());
+                } catch (BackendException _) {
+                    // The last answer stands.
+                }
+            }
+            return isAnother;
+        }
+
+        @Override
+        public boolean isAnotherBehind(String proxy, String name, String site) {
+            var target = new TargetId(name);
+            URI route = ProxiedUri.of(ProxiedUri.atSite(system), proxy);
+            Map<ObjectKey, ObjectKey> keys = Stream.of(target)
+                    .filter(ledgers.targets()::contains)
+                    .flatMap(one -> ledgers.of(one).settled(system).stream())
+                    .filter(object -> site(object.origin()).equals(site))
+                    .collect(Collectors.toMap(WantedObject::key, object -> object.key().at(route)));
+            try {
+                hosts.require(target, route);
+            } catch (BackendException _) {
+                return false;
+            }
+            try {
+                return !keys.isEmpty() && !new Reroute(system, route, keys).isSameSystem(target, evidence);
+            } catch (BackendException e) {
+                return e instanceof BackendRefusedException;
+            }
+        }
+    }
+
+    Recognizer(SharedClient client, Ledgers ledgers, AllowedHosts hosts, SystemsHealth health, Storage storage, Neighbours neighbours) throws IOException {
+        this.client = client;
+        this.ledgers = ledgers;
+        this.hosts = hosts;
+        this.health = health;
+        this.neighbours = neighbours;
+        this.routes = new Routes(storage);
+        this.evidence = new Evidence(client, ledgers, routes, hosts, key -> strays.values().stream().anyMatch(some -> some.contains(key)));
+    }
+
+    Evidence evidence() {
+        return evidence;
+    }
+
+    /** From now on, the systems that cannot be read ask this one. */
+    void watch(URI system) {
+        if (client.mayBeExchanged() && client.unverifiable().isEmpty()) {
+            systems.computeIfAbsent(system, Known::new);
+        }
+    }
+
+    /** The newest configuration of a target, whose suspensions may have to wait. */
+    void configure(TargetId target, @Nullable JsonNode configuration) {
+        configurations.compute(target, (_, _) -> configuration);
+    }
+
+    @Override
+    public void require(TargetId target, URI endpoint) throws BackendException {
+        hosts.require(target, endpoint);
+        if (isAnother(endpoint)) {
+            List<String> waiting = client.forTarget(target)
+                    .suspensions(ledgers.of(target).settled(endpoint), ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())))
+                    .stream()
+                    .map(node -> String.join(" ", node.elements().getLast().keys().values()))
+                    .toList();
+            throw BackendUnavailableException.another(reason(endpoint)
+                    + (waiting.isEmpty() ? "" : ". These suspensions wait, so the cards still have service: "
+                            + String.join(", ", waiting.subList(0, Math.min(waiting.size(), NAMED_MAX)))
+                            + (waiting.size() > NAMED_MAX ? " and " + (waiting.size() - NAMED_MAX) + " more" : ""))
+                    + ". If it is an intended replacement, run " + command(target, endpoint));
+        }
+    }
+
+    void requireRecognised(URI system) throws BackendUnavailableException {
+        if (isAnother(system)) {
+            throw BackendUnavailableException.another(reason(system));
+        }
+    }
+
+    private boolean isAnother(URI system) {
+        Known known = systems.get(system);
+        return known != null && known.isAnother;
+    }
+
+    private static String reason(URI system) {
+        return "another system answers at " + system + ", and gets nothing until the right one is back";
+    }
+
+    private static String command(TargetId target, URI system) {
+        return "'trimtab drift " + target + " --correct --trust " + system + "'";
+    }
+
+    /**
+     * Asks a system anew, and fails unless it is the right one. One that cannot be read asks its neighbours.
+     *
+     * @param puts the objects that are about to be written
+     */
+    void verify(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
+        hosts.require(target, system);
+        String proxy = ProxiedUri.proxy(system).orElse("");
+        boolean isRead = systems.containsKey(system) && ask(target, system, puts);
+        require(target, system);
+        if (!proxy.isEmpty() && !isRead && client.mayBeExchanged() && neighbours.any(proxy, Neighbours.Neighbour::isAnother)) {
+            throw BackendUnavailableException.unfinished(system + " gets nothing: " + Neighbours.reason(proxy));
+        }
+    }
+
+    /** Fails if a system that cannot be read gets a new proxy, and the site's other systems are different ones there. */
+    void verify(TargetId target, Reroute reroute) throws BackendUnavailableException {
+        String proxy = ProxiedUri.proxy(reroute.to()).orElse("");
+        Set<String> sites = reroute.keys().keySet().stream().flatMap(key -> ledgers.of(target).origin(key).stream()).map(Recognizer::site).collect(Collectors.toSet());
+        if (client.unverifiable().isPresent() && reroute.keepsAddress() && !proxy.isEmpty()
+                && neighbours.any(
+                        ProxiedUri.proxy(reroute.from()).orElse(""),
+                        one -> sites.stream().anyMatch(site -> one.isAnotherBehind(proxy, target.value(), site)))) {
+            throw BackendUnavailableException.unfinished(reroute.to() + " gets nothing: " + Neighbours.reason(proxy));
+        }
+    }
+
+    private static String site(Path origin) {
+        return origin.isRoot() ? "" : origin.elements().getFirst().keys().toString();
+    }
+
+    /** False if the system has no object that can be read. Only silence or a new identity makes a failed read block a write. */
+    private boolean ask(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
+        Known known = Objects.requireNonNull(systems.get(system));
+        List<WantedObject> readable = puts.stream().filter(object -> object.key().kind().isReadable()).toList();
+        if (readable.isEmpty() && !evidence.hasSent(system)) {
+            known.isAnother = false;
+            return false;
+        }
+        synchronized (known) {
+            boolean isNew = false;
+            try {
+                String identity = client.forTarget(target).identity(system).orElse("");
+                isNew = !identity.isEmpty() && !routes.identity(system).isEmpty() && !identity.equals(routes.identity(system));
+                if (isNew || known.isAnother || (ledgers.hasOtherSystems(system) && !isPlainlySame(target, known, readable))) {
+                    search(target, known, isNew);
+                }
+                if (!known.isAnother && !identity.isEmpty()) {
+                    routes.setIdentity(system, identity);
+                }
+            } catch (BackendException e) {
+                if (isNew || (e instanceof BackendUnavailableException failure && failure.isSilence() && !known.isAnother)) {
+                    throw e;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** One object of its own is enough, but for a search now and then. Drift that is to be repaired may come by a second route. */
+    private boolean isPlainlySame(TargetId target, Known known, List<WantedObject> puts) throws BackendException {
+        return Instant.now().isBefore(known.searchAt)
+                && puts.stream().noneMatch(object -> ledgers.of(target).settledBody(object.key()).equals(Optional.of(object.body())))
+                && !evidence.shown(target, known.system, evidence.own(known.system).limit(1).toList()).isEmpty();
+    }
+
+    /** A system that was sent nothing yet, and has another one's objects, may be that one by a second route. */
+    private void search(TargetId target, Known known, boolean hasNewIdentity) throws BackendException {
+        URI system = known.system;
+        List<WantedObject> sent = evidence.any(system);
+        boolean hasOwn = !evidence.shown(target, system, evidence.own(system).toList()).isEmpty();
+        List<WantedObject> foreign = evidence.foreign(target, system, routes.aliases(system), STRAYS_MAX);
+        Optional<WantedObject> proof = foreign.stream().filter(evidence::isProof).findFirst();
+        boolean hasOtherValues = hasNewIdentity && !hasOwn && evidence.read(target, system, sent).size() > evidence.shown(target, system, sent).size();
+        boolean isAnother = new Recognition(hasOwn, proof.isPresent() && !sent.isEmpty(), hasNewIdentity, hasOtherValues).isAnother();
+        if (isAnother && !known.isAnother) {
+            log.atWarn().addKeyValue("system", system).addKeyValue("answers", proof.map(WantedObject::system).orElse(null)).log("another system answers");
+        }
+        known.isAnother = isAnother;
+        if (isAnother) {
+            health.exchanged(system, proof.flatMap(object -> ledgers.owner(object.key())));
+            return;
+        }
+        health.recognised(system);
+        Set<URI> others = routes.aliases(system);
+        foreign.forEach(object -> others.add(object.system()));
+        for (URI other : Set.copyOf(others)) {
+            Optional<Boolean> isSame = known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other);
+            if (isSame.isPresent()) {
+                routes.setAlias(system, other, isSame.get());
+            }
+            if (isSame.orElse(true)) {
+                others.remove(other);
+            }
+        }
+        noteStrays(system, foreign.stream().filter(object -> others.contains(object.system()) || isStray(system, object)));
+        known.searchAt = Instant.now().plus(SEARCH_INTERVAL);
+    }
+
+    private boolean isStray(URI system, WantedObject object) {
+        return strays.getOrDefault(system, Set.of()).contains(object.key()) && !routes.aliases(system).contains(object.system());
+    }
+
+    private void noteStrays(URI system, Stream<WantedObject> objects) {
+        Set<ObjectKey> keys = objects.map(WantedObject::key).collect(Collectors.toSet());
+        strays.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
+    }
+
+    /** The alarm about objects that were meant for other systems. It names none of them. */
+    Optional<SystemAlarm> alarm(TargetId target, URI system) {
+        Map<String, Long> counts = strays.getOrDefault(system, Set.of()).stream()
+                .filter(key -> !isClaimed(key.at(system)))
+                .collect(Collectors.groupingBy(key -> key.kind().name(), TreeMap::new, Collectors.counting()));
+        return Optional.of(counts).filter(_ -> !counts.isEmpty()).map(_ -> new SystemAlarm(
+                "objects-of-another-system",
+                SystemAlarm.Severity.MAJOR,
+                "it has objects that were meant for another system ("
+                        + counts.entrySet().stream()
+                                .map(kind -> kind.getKey() + ": " + kind.getValue() + (kind.getValue() < STRAYS_MAX ? "" : " or more"))
+                                .collect(Collectors.joining(", "))
+                        + "). Delete them there with " + command(target, system)));
+    }
+
+    private boolean isClaimed(ObjectKey key) {
+        return ledgers.owning(key).filter(ledger -> ledger.knows(key)).isPresent();
+    }
+
+    /** Takes a person's word. The objects of other systems go into the ledger, and so are deleted, if those systems are in their places. */
+    void trust(TargetId target, URI system) throws BackendException {
+        Known known = systems.get(system);
+        if (known == null) {
+            throw new BackendRefusedException("the adapter does not ask it who it is");
+        }
+        Map<URI, List<WantedObject>> foreign = evidence.foreign(target, system, Set.of(), Integer.MAX_VALUE).stream()
+                .collect(Collectors.groupingBy(WantedObject::system));
+        for (Map.Entry<URI, List<WantedObject>> other : foreign.entrySet()) {
+            TargetId owner = ledgers.owner(other.getValue().getFirst().key()).orElse(target);
+            if (!evidence.leadsTo(target, system, other.getKey()).orElse(true)) {
+                List<WantedObject> copies = evidence.shown(owner, other.getKey(), other.getValue()).stream()
+                        .filter(object -> !isClaimed(object.key().at(system)))
+                        .toList();
+                client.reroute(copies.stream().collect(Collectors.toMap(WantedObject::key, object -> object.key().at(system))));
+                copies.forEach(object -> ledgers.recover(target, new WantedObject(object.key().at(system), system, Path.ROOT, object.body()), true));
+            }
+        }
+        synchronized (known) {
+            routes.forget(system);
+            noteStrays(system, foreign.values().stream().flatMap(List::stream));
+            known.isAnother = false;
+            known.isTrusted = true;
+            known.searchAt = Instant.MIN;
+        }
+        health.recognised(system);
+    }
+
+    /**
+     * The plan without the deletions of objects that are wanted by another route to the same system.
+     *
+     * @throws BackendRefusedException if it would overwrite such an object of another target or node
+     */
+    Plan besideOtherRoutes(TargetId target, URI system, Plan plan) throws BackendRefusedException {
+        Set<URI> aliases = client.handlesNewAddresses() ? Set.of() : routes.aliases(system);
+        if (aliases.isEmpty()) {
+            return plan;
+        }
+        Function<ObjectKey, Stream<WantedObject>> twins = key -> ledgers.namesakes(key).filter(other -> aliases.contains(other.key().endpoint()));
+        for (WantedObject object : plan.puts()) {
+            if (twins.apply(object.key()).anyMatch(other -> !other.origin().equals(object.origin()) || !ledgers.owner(other.key()).equals(Optional.of(target)))) {
+                throw new BackendRefusedException(object.key() + " belongs to another target or site, which reaches the same system by another route."
+                        + " Give it another name, or check the proxy. If they are two systems, run " + command(target, system));
+            }
+        }
+        Map<Boolean, List<ObjectKey>> stay = plan.deletes().stream().collect(Collectors.partitioningBy(key -> twins.apply(key).findAny().isPresent()));
+        stay.getOrDefault(true, List.of()).forEach(key -> ledgers.of(target).noteReleased(system, key));
+        return new Plan(plan.puts(), plan.returned(), stay.getOrDefault(false, List.of()));
+    }
+
+    /** No target has objects at a system any more. */
+    void forget(URI system) {
+        try {
+            routes.forget(system);
+        } catch (BackendUnavailableException e) {
+            log.atWarn().addKeyValue("system", system).addKeyValue("reason", e.reason()).log("the identity of an unused system stays stored");
+        }
+        strays.remove(system);
+        Optional.ofNullable(systems.get(system)).ifPresent(known -> known.isAnother = false);
+        health.recognised(system);
+    }
+
+    @Override
+    public void close() {
+        systems.values().forEach(known -> known.leave.run());
+    }
+}

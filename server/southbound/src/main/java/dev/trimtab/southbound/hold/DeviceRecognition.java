@@ -1,0 +1,183 @@
+package dev.trimtab.southbound.hold;
+
+import dev.trimtab.connections.Recognition;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.records.DeliveryState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a device is the one that the server has written to, from its values and its identity. It reads the device again only
+ * if a comparison has found something that speaks for another one. Source: ADR 148.
+ */
+public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity identity, Others others) {
+    /** The bounds of the search: the differing leaves, the past changes, and the targets with an equal identity. */
+    private static final int CONFLICTS_MAX = 20;
+
+    private static final int CHANGES_MAX = 100;
+    private static final int NAMESAKES_MAX = 10;
+
+    /** Whether the device has a new address, and whether its host key or certificate is known to be new, or to be the same. */
+    public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged) {
+        public boolean isNew() {
+            return hasMoved || hasChanged;
+        }
+    }
+
+    /** The configurations that any backend was sent, and the targets whose device this one could be by its address and identity. */
+    public record Others(Supplier<Stream<TargetSnapshot>> sent, Predicate<TargetId> mayAnswer) {}
+
+    /** Who answers. {@code other} is the target of an exchanged device. */
+    public record Answer(Kind kind, @Nullable TargetId other) {
+        public static final Answer SAME_OR_EMPTY = new Answer(Kind.SAME_OR_EMPTY, null);
+        public static final Answer UNKNOWN = new Answer(Kind.UNKNOWN, null);
+    }
+
+    /** An exchanged device is another one that the server knows. */
+    public enum Kind { EXCHANGED, ANOTHER, SAME_OR_EMPTY, UNKNOWN }
+
+    /** Judges the device by its comparison with a configuration that it was given. */
+    public Answer of(TargetSnapshot given, Observed.Compared found) throws BackendRefusedException, BackendUnavailableException {
+        if (!identity.isNew() && found.edits().isEmpty()) {
+            return Answer.SAME_OR_EMPTY;
+        }
+        List<TargetSnapshot> ours = Stream.of(
+                        List.of(state.withImports(given), state.withLaterChanges(given)), state.sent().snapshots(), state.sent().late())
+                .flatMap(List::stream)
+                .filter(one -> one.model().equals(given.model()))
+                .toList();
+        List<Edit> differences = found.edits().stream().filter(edit -> ours.stream().noneMatch(one -> agrees(one, edit))).toList();
+        List<TargetSnapshot> rest = others.sent()
+                .get()
+                .filter(one -> one.model().equals(given.model()) && !one.target().equals(given.target()))
+                .toList();
+        List<TargetSnapshot> suspects = suspects(rest, differences);
+        boolean needsProof = identity.hasMoved() && !identity.isUnchanged() && differences.isEmpty() && !found.isConclusive();
+
+        boolean hasOwn = false;
+        TargetId other = null;
+        if (needsProof || !suspects.isEmpty()) {
+            TargetSnapshot device = Nodes.with(given, reads.all(Stream.concat(ours.stream(), suspects.stream()).toList(), given).tree());
+            hasOwn = ours.stream().flatMap(this::values).anyMatch(value -> has(device, value) && rest.stream().noneMatch(one -> has(one, value)));
+            other = hasOwn ? null : owner(device, differences, ours, suspects, rest);
+        }
+        var recognition = new Recognition(hasOwn, other != null, identity.isNew(), hasOtherValues(given, found, differences));
+        if (recognition.isAnother()) {
+            return new Answer(recognition.isExchanged() ? Kind.EXCHANGED : Kind.ANOTHER, other);
+        }
+        return needsProof && !hasOwn ? Answer.UNKNOWN : Answer.SAME_OR_EMPTY;
+    }
+
+    /** The configurations that do not have our value where the device differs first. */
+    private List<TargetSnapshot> suspects(List<TargetSnapshot> rest, List<Edit> differences) {
+        Edit first = differences.stream().filter(Edit.Put.class::isInstance).findFirst().orElse(null);
+        if (first instanceof Edit.Put ours) {
+            return rest.stream().filter(one -> !json(one, ours.path()).equals(Optional.of(ours.json()))).toList();
+        }
+        return rest.stream()
+                .filter(one -> (identity.isNew() || !differences.isEmpty()) && others.mayAnswer().test(one.target()))
+                .limit(NAMESAKES_MAX)
+                .toList();
+    }
+
+    /** The one target that was sent a value of the device. That value stands in place of ours, or the device has all values of the target. */
+    private @Nullable TargetId owner(
+            TargetSnapshot device, List<Edit> differences, List<TargetSnapshot> ours, List<TargetSnapshot> suspects, List<TargetSnapshot> rest) {
+        List<Match> conflicts = differences.stream()
+                .filter(edit -> edit instanceof Edit.Put && edit.before() != null)
+                .flatMap(edit -> Nodes.at(device, edit.path()).stream())
+                .filter(this::isTelling)
+                .limit(CONFLICTS_MAX)
+                .toList();
+        return suspects.stream()
+                .filter(suspect -> (values(suspect).allMatch(value -> has(device, value)) ? values(suspect) : conflicts.stream())
+                        .anyMatch(value -> has(suspect, value)
+                                && ours.stream().noneMatch(one -> has(one, value))
+                                && rest.stream().noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()))
+                                && others.mayAnswer().test(suspect.target())
+                                && !hadBefore(value)))
+                .map(TargetSnapshot::target)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A device that starts from an older configuration shows the values that our changes have replaced. */
+    private boolean hadBefore(Match value) {
+        Path path = value.instance().path();
+        String json = JsonWriter.text(value.instance().schema(), value.node());
+        return state.history().before(Long.MAX_VALUE).limit(CHANGES_MAX).anyMatch(change ->
+                change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), path) && String.valueOf(edit.before()).contains(json))
+                        || state.history().overwritten(change.revision()).orElse(List.of()).stream()
+                                .anyMatch(node -> Nodes.overlap(node.path(), path) && node.text().contains(json)));
+    }
+
+    /** At a new address, only a device without any configuration is an empty one. A device without our host key has its own. */
+    private boolean hasOtherValues(TargetSnapshot given, Observed.Compared found, List<Edit> differences) {
+        if (!identity.isNew() || differences.isEmpty()) {
+            return false;
+        }
+        List<Path> hostKeys = HostKeys.in(given);
+        return (identity.hasMoved() && !found.others().isEmpty())
+                || differences.stream()
+                        .anyMatch(edit -> (edit.before() != null && (identity.hasMoved() || edit instanceof Edit.Put))
+                                || (identity.hasChanged() && hostKeys.stream().anyMatch(key -> Nodes.overlap(key, edit.path()))));
+    }
+
+    private Stream<Match> values(TargetSnapshot configuration) {
+        return values(configuration, Instance.root(configuration.model())).filter(this::isTelling);
+    }
+
+    /** The key of an entry counts only if the entry has nothing else: all devices have a port of that name. */
+    private static Stream<Match> values(TargetSnapshot configuration, Instance at) {
+        Stream<Match> all = Nodes.below(configuration, at).stream()
+                .flatMap(node -> Nodes.isValue(node.instance().schema()) ? Stream.of(node) : values(configuration, node.instance()));
+        if (!at.isEntry()) {
+            return all;
+        }
+        Map<Boolean, List<Match>> areKeys =
+                all.collect(Collectors.partitioningBy(leaf -> leaf.instance().schema().isKey() || Nodes.repeatsKey(leaf)));
+        return areKeys.getOrDefault(areKeys.getOrDefault(false, List.of()).isEmpty(), List.of()).stream();
+    }
+
+    private boolean isTelling(Match value) {
+        SchemaNode schema = value.instance().schema();
+        return Nodes.isValue(schema) && !Nodes.isDefault(schema, value.node()) && !reads.hashed(state.policy()).contains(value.instance());
+    }
+
+    private static boolean has(TargetSnapshot configuration, Match value) {
+        return configuration
+                .read(value.instance().id())
+                .filter(node -> Comparison.isSame(value.instance().schema(), value.node(), node))
+                .isPresent();
+    }
+
+    /** Whether a configuration has just what the device has at the place of a difference. */
+    private static boolean agrees(TargetSnapshot configuration, Edit difference) {
+        return json(configuration, difference.path()).equals(Optional.ofNullable(difference.before()));
+    }
+
+    private static Optional<String> json(TargetSnapshot configuration, Path path) {
+        Instance at = PathResolver.logged(configuration.model(), path);
+        return configuration.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.trimtab.southbound.hold;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.southbound.hold.Hold.Reason;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is stored of one backend: who it was when it was last trusted, and why it is held.
+ *
+ * @param location empty before its first start
+ * @param identity its host key or certificate; empty if it has shown none
+ * @param reason the event after which it has to be compared; null for none
+ * @param suspicion why it may be another backend; null if it is not suspected
+ * @param values those that it used at a restore, and that pools skip
+ */
+record HoldRecord(String location, String identity, @Nullable Reason reason, @Nullable Reason suspicion, Reading reading, List<String> values) {
+    static final HoldRecord NONE = new HoldRecord("", "", null, null, Reading.DONE, List.of());
+    static final Codec<HoldRecord> CODEC = Codec.json(HoldRecord::json, (_, json) -> of(json));
+
+    /** Whether its values have been read after a restore. The names are stored. */
+    enum Reading {
+        DONE,
+        UNREAD,
+        /** It was corrected while it was unread, and is released after one more try to read it. */
+        CORRECTED
+    }
+
+    HoldRecord heldFor(@Nullable Reason why) {
+        return new HoldRecord(location, identity, why, suspicion, reading, values);
+    }
+
+    HoldRecord suspected(@Nullable Reason why) {
+        return new HoldRecord(location, identity, reason, why, reading, values);
+    }
+
+    /** The backend at a location is the right one. */
+    HoldRecord trusting(String at, String shown) {
+        return new HoldRecord(at, shown, reason == Reason.UNDONE_REMOVAL ? null : reason, null, reading, values);
+    }
+
+    HoldRecord with(Reading next, List<String> used) {
+        return new HoldRecord(location, identity, reason, suspicion, next, used);
+    }
+
+    private JsonNode json() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("location", location).put("hold", reason == null ? null : reason.name());
+        if (!identity.isEmpty()) {
+            json.put("identity", identity);
+        }
+        if (suspicion != null) {
+            json.put("suspicion", suspicion.name());
+        }
+        if (reading != Reading.DONE) {
+            json.put("reading", reading.name());
+        }
+        values.forEach(value -> json.withArrayProperty("values").add(value));
+        return json;
+    }
+
+    private static HoldRecord of(JsonNode json) {
+        return new HoldRecord(
+                json.path("location").asText(),
+                json.path("identity").asText(),
+                reason(json.path("hold")),
+                reason(json.path("suspicion")),
+                Reading.valueOf(json.path("reading").asText(Reading.DONE.name())),
+                json.path("values").valueStream().map(JsonNode::asText).toList());
+    }
+
+    private static @Nullable Reason reason(JsonNode name) {
+        return name.isTextual() ? Reason.valueOf(name.asText()) : null;
+    }
+}
