@@ -68,7 +68,8 @@ class RemovedTargetTest {
                                 backlog.close(); // one look is enough
                                 return 1L;
                             }
-                            case "features" -> {
+                            case "identity" -> { return ""; }
+ case "features" -> {
                                 return Backend.Features.NONE;
                             }
                             case "hasSessionRollback", "readsExactly" -> {

@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
 final class Recognizer implements AllowedHosts, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Recognizer.class);
     private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
-    private static final int STRAYS_MAX = BulkWriter.PORTION_MAX;
+    private static final Duration SEARCH_RETRY = Duration.ofMinutes(1);
+ private static final int STRAYS_MAX = BulkWriter.PORTION_MAX;
     private static final int NAMED_MAX = 10;
 
     private final SharedClient client;
@@ -245,19 +246,19 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             return;
         }
         health.recognised(system);
-        Set<URI> others = routes.aliases(system);
+        Duration pause = SEARCH_INTERVAL;
+ Set<URI> others = routes.aliases(system);
         foreign.forEach(object -> others.add(object.system()));
         for (URI other : Set.copyOf(others)) {
             Optional<Boolean> isSame = known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other);
             if (isSame.isPresent()) {
-                routes.setAlias(system, other, isSame.get());
-            }
+                routes.setAlias(system, other, isSame.get()); } else { pause = SEARCH_RETRY; }
             if (isSame.orElse(true)) {
                 others.remove(other);
             }
         }
         noteStrays(system, foreign.stream().filter(object -> others.contains(object.system()) || isStray(system, object)));
-        known.searchAt = Instant.now().plus(SEARCH_INTERVAL);
+        known.searchAt = Instant.now().plus(pause);
     }
 
     private boolean isStray(URI system, WantedObject object) {
