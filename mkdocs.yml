@@ -102,6 +102,7 @@ nav:
       - concepts/credentials.md
       - concepts/drift.md
       - concepts/import.md
+      - concepts/who-answers.md
       - concepts/delivery-check.md
       - concepts/alarms.md
       - concepts/dials.md
