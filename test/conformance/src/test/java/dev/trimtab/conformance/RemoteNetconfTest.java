@@ -180,7 +180,7 @@ class RemoteNetconfTest {
         send("PATCH", SYSTEM, "{'proxies':{'proxy':[{'name':'north','url':'socks5://127.0.0.1:1'},{'name':'renamed','url':'%s'}]},'targets':{'target':[{'name':'north','connection':{'proxy':'renamed'}}]}}".formatted(tunnel.url()));
         setName("sites", "north", "renamed");
         awaitName(north, "renamed");
-        assertThat(send("PUT", SYSTEM + "/credentials/credential/sites/files?dry-run=true", "'{\\'username\\':\\'netconf\\'}'")).contains("drops 2 of the host keys");
+        assertThat(send("PUT", SYSTEM + "/credentials/credential/sites/files?dry-run=true", "{'username':'netconf'}")).contains("drops 2 of the host keys");
         assertThat(refusal("models add --name x --version 1.0.0 --credentials sites --from-device via-west" + host))
                 .contains("west");
         assertThat(decoy.connections()).isZero();

@@ -1,10 +1,10 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.net.URI;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.model.TargetId;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +52,7 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
         Set<URI> aliases = routes.aliases(key.endpoint());
         return reader != null
                 && reader.canDrift(key.kind())
-                && ledgers.namesakes(key).noneMatch(other -> !aliases.contains(other.system()) && reader.isHeld(other.body(), object.body()))
+                && ledgers.namesakes(key).noneMatch(other -> !aliases.contains(other.system()) && (other.body().equals(object.body()) || reader.isHeld(other.body(), object.body())))
                 && (object.body().propertyStream().anyMatch(member -> reader.hasSecrets(key.kind(), member.getKey()))
                         || ledgers.owning(key)
                                 .flatMap(ledger -> ledger.ownership(key))
@@ -96,7 +97,11 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
                     .limit(eachMax)
                     .forEach(candidates::add);
         }
-        return shown(target, route, candidates);
+        List<WantedObject> found = shown(target, route, candidates);
+ // An object may be as two systems were sent it, although their requests differed.
+ Set<ObjectKey> own = shown(target, route, found.stream().flatMap(object -> ledgers.namesakes(object.key())).filter(object -> object.system().equals(route)).toList())
+    .stream().map(WantedObject::key).collect(Collectors.toSet());
+ return found.stream().filter(object -> !own.contains(object.key().at(route))).toList();
     }
 
     /** Whether a route gives the same answers as that of another system; empty if that cannot be read, or is being changed. */

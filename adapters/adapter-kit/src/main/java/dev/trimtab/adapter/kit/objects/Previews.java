@@ -25,14 +25,14 @@ final class Previews {
     private final SystemClient client;
     private final TargetId target;
     private final Ledger ledger;
-    private final Recognizer hosts;
+    private final Recognizer recognizer;
     private final ChangeInfo change;
     private final Comparison comparison;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, Recognizer hosts, ChangeInfo change) {
+    Previews(SystemClient client, TargetId target, Ledger ledger, Recognizer recognizer, ChangeInfo change) {
         this.change = change;
         this.target = target;
-        this.hosts = hosts;
+        this.recognizer = recognizer;
         this.client = client;
         this.comparison = new Comparison(client);
         this.ledger = ledger;
@@ -79,8 +79,8 @@ final class Previews {
                 + client.unverifiable()
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
-        try { hosts.verify(target, reroute);
- return reroute.isSameSystem(target, hosts.evidence())
+        try { recognizer.verify(target, reroute);
+ return reroute.isSameSystem(target, recognizer.evidence())
                     ? Optional.of(new Preview(reroute.to().toString(), text, false))
                     : Optional.empty();
         } catch (BackendException e) {
@@ -108,7 +108,7 @@ final class Previews {
         plan.deletes().forEach(key -> endpoints.add(key.endpoint()));
         var text = new StringBuilder();
         for (URI endpoint : endpoints) {
-            hosts.require(target, endpoint);
+            recognizer.require(target, endpoint);
             List<WantedObject> puts = plan.puts().stream()
                     .filter(object -> object.key().endpoint().equals(endpoint))
                     .filter(object -> !ledger.isLeftAsItIs(object, change))

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.net.URI;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -12,17 +11,17 @@ import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.connections.Recognition;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.connections.proxy.ProxiedUri;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Recognizer.class);
     private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
     private static final Duration SEARCH_RETRY = Duration.ofMinutes(1);
- private static final int STRAYS_MAX = BulkWriter.PORTION_MAX;
+ 
     private static final int NAMED_MAX = 10;
 
     private final SharedClient client;
@@ -50,7 +49,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     private final Routes routes;
     private final Evidence evidence;
     private final Map<URI, Known> systems = new ConcurrentHashMap<>();
-    private final Map<URI, Set<ObjectKey>> strays = new ConcurrentHashMap<>();
+    private final Strays strays;
     private final Map<TargetId, JsonNode> configurations = new ConcurrentHashMap<>();
 
     /** What is known of one system. Its monitor is held while the system is asked. */
@@ -80,23 +79,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
 
         @Override
         public boolean isAnotherBehind(String proxy, String name, String site) {
-            var target = new TargetId(name);
-            URI route = ProxiedUri.of(ProxiedUri.atSite(system), proxy);
-            Map<ObjectKey, ObjectKey> keys = Stream.of(target)
-                    .filter(ledgers.targets()::contains)
-                    .flatMap(one -> ledgers.of(one).settled(system).stream())
-                    .filter(object -> site(object.origin()).equals(site))
-                    .collect(Collectors.toMap(WantedObject::key, object -> object.key().at(route)));
-            try {
-                hosts.require(target, route);
-            } catch (BackendException _) {
-                return false;
-            }
-            try {
-                return !keys.isEmpty() && !new Reroute(system, route, keys).isSameSystem(target, evidence);
-            } catch (BackendException e) {
-                return e instanceof BackendRefusedException;
-            }
+            return Reroute.leadsElsewhere(new TargetId(name), system, proxy, site, evidence);
         }
     }
 
@@ -107,7 +90,8 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         this.health = health;
         this.neighbours = neighbours;
         this.routes = new Routes(storage);
-        this.evidence = new Evidence(client, ledgers, routes, hosts, key -> strays.values().stream().anyMatch(some -> some.contains(key)));
+        this.strays = new Strays(ledgers);
+ this.evidence = new Evidence(client, ledgers, routes, hosts, strays::isAnywhere);
     }
 
     Evidence evidence() {
@@ -139,7 +123,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
                     + (waiting.isEmpty() ? "" : ". These suspensions wait, so the cards still have service: "
                             + String.join(", ", waiting.subList(0, Math.min(waiting.size(), NAMED_MAX)))
                             + (waiting.size() > NAMED_MAX ? " and " + (waiting.size() - NAMED_MAX) + " more" : ""))
-                    + ". If it is an intended replacement, run " + command(target, endpoint));
+                    + ". If it is an intended replacement, run " + trustCommand(target, endpoint));
         }
     }
 
@@ -158,7 +142,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         return "another system answers at " + system + ", and gets nothing until the right one is back";
     }
 
-    private static String command(TargetId target, URI system) {
+    static String trustCommand(TargetId target, URI system) {
         return "'trimtab drift " + target + " --correct --trust " + system + "'";
     }
 
@@ -180,7 +164,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     /** Fails if a system that cannot be read gets a new proxy, and the site's other systems are different ones there. */
     void verify(TargetId target, Reroute reroute) throws BackendUnavailableException {
         String proxy = ProxiedUri.proxy(reroute.to()).orElse("");
-        Set<String> sites = reroute.keys().keySet().stream().flatMap(key -> ledgers.of(target).origin(key).stream()).map(Recognizer::site).collect(Collectors.toSet());
+        Set<String> sites = reroute.keys().keySet().stream().flatMap(key -> ledgers.of(target).origin(key).stream()).map(Reroute::site).collect(Collectors.toSet());
         if (client.unverifiable().isPresent() && reroute.keepsAddress() && !proxy.isEmpty()
                 && neighbours.any(
                         ProxiedUri.proxy(reroute.from()).orElse(""),
@@ -189,9 +173,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         }
     }
 
-    private static String site(Path origin) {
-        return origin.isRoot() ? "" : origin.elements().getFirst().keys().toString();
-    }
+    
 
     /** False if the system has no object that can be read. Only silence or a new identity makes a failed read block a write. */
     private boolean ask(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
@@ -233,7 +215,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         URI system = known.system;
         List<WantedObject> sent = evidence.any(system);
         boolean hasOwn = !evidence.shown(target, system, evidence.own(system).toList()).isEmpty();
-        List<WantedObject> foreign = evidence.foreign(target, system, routes.aliases(system), STRAYS_MAX);
+        List<WantedObject> foreign = evidence.foreign(target, system, routes.aliases(system), Strays.FOUND_MAX);
         Optional<WantedObject> proof = foreign.stream().filter(evidence::isProof).findFirst();
         boolean hasOtherValues = hasNewIdentity && !hasOwn && evidence.read(target, system, sent).size() > evidence.shown(target, system, sent).size();
         boolean isAnother = new Recognition(hasOwn, proof.isPresent() && !sent.isEmpty(), hasNewIdentity, hasOtherValues).isAnother();
@@ -246,70 +228,38 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             return;
         }
         health.recognised(system);
-        Duration pause = SEARCH_INTERVAL;
- Set<URI> others = routes.aliases(system);
+        sortOut(target, known, foreign);
+    }
+
+    /** The objects of another address either show a second route to this system, or are strays. */
+    private void sortOut(TargetId target, Known known, List<WantedObject> foreign) throws BackendException {
+        URI system = known.system;
+        Set<URI> others = routes.aliases(system);
         foreign.forEach(object -> others.add(object.system()));
-        for (URI other : Set.copyOf(others)) {
-            Optional<Boolean> isSame = known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other);
-            if (isSame.isPresent()) {
-                routes.setAlias(system, other, isSame.get()); } else { pause = SEARCH_RETRY; }
-            if (isSame.orElse(true)) {
-                others.remove(other);
-            }
+        Map<URI, Boolean> areSame = new HashMap<>();
+        for (URI other : others) {
+            (known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other)).ifPresent(isSame -> areSame.put(other, isSame));
         }
-        noteStrays(system, foreign.stream().filter(object -> others.contains(object.system()) || isStray(system, object)));
-        known.searchAt = Instant.now().plus(pause);
+        for (Map.Entry<URI, Boolean> other : areSame.entrySet()) {
+            routes.setAlias(system, other.getKey(), other.getValue());
+        }
+        strays.set(system, foreign.stream().filter(object -> !areSame.getOrDefault(object.system(), !strays.isAt(system, object.key()))));
+        known.searchAt = Instant.now().plus(areSame.size() < others.size() ? SEARCH_RETRY : SEARCH_INTERVAL);
     }
 
-    private boolean isStray(URI system, WantedObject object) {
-        return strays.getOrDefault(system, Set.of()).contains(object.key()) && !routes.aliases(system).contains(object.system());
-    }
-
-    private void noteStrays(URI system, Stream<WantedObject> objects) {
-        Set<ObjectKey> keys = objects.map(WantedObject::key).collect(Collectors.toSet());
-        strays.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
-    }
-
-    /** The alarm about objects that were meant for other systems. It names none of them. */
     Optional<SystemAlarm> alarm(TargetId target, URI system) {
-        Map<String, Long> counts = strays.getOrDefault(system, Set.of()).stream()
-                .filter(key -> !isClaimed(key.at(system)))
-                .collect(Collectors.groupingBy(key -> key.kind().name(), TreeMap::new, Collectors.counting()));
-        return Optional.of(counts).filter(_ -> !counts.isEmpty()).map(_ -> new SystemAlarm(
-                "objects-of-another-system",
-                SystemAlarm.Severity.MAJOR,
-                "it has objects that were meant for another system ("
-                        + counts.entrySet().stream()
-                                .map(kind -> kind.getKey() + ": " + kind.getValue() + (kind.getValue() < STRAYS_MAX ? "" : " or more"))
-                                .collect(Collectors.joining(", "))
-                        + "). Delete them there with " + command(target, system)));
+        return strays.alarm(target, system);
     }
 
-    private boolean isClaimed(ObjectKey key) {
-        return ledgers.owning(key).filter(ledger -> ledger.knows(key)).isPresent();
-    }
-
-    /** Takes a person's word. The objects of other systems go into the ledger, and so are deleted, if those systems are in their places. */
+    /** Takes a person's word that the right system answers, and that it is no other one's by a second route. */
     void trust(TargetId target, URI system) throws BackendException {
         Known known = systems.get(system);
         if (known == null) {
             throw new BackendRefusedException("the adapter does not ask it who it is");
         }
-        Map<URI, List<WantedObject>> foreign = evidence.foreign(target, system, Set.of(), Integer.MAX_VALUE).stream()
-                .collect(Collectors.groupingBy(WantedObject::system));
-        for (Map.Entry<URI, List<WantedObject>> other : foreign.entrySet()) {
-            TargetId owner = ledgers.owner(other.getValue().getFirst().key()).orElse(target);
-            if (!evidence.leadsTo(target, system, other.getKey()).orElse(true)) {
-                List<WantedObject> copies = evidence.shown(owner, other.getKey(), other.getValue()).stream()
-                        .filter(object -> !isClaimed(object.key().at(system)))
-                        .toList();
-                client.reroute(copies.stream().collect(Collectors.toMap(WantedObject::key, object -> object.key().at(system))));
-                copies.forEach(object -> ledgers.recover(target, new WantedObject(object.key().at(system), system, Path.ROOT, object.body()), true));
-            }
-        }
         synchronized (known) {
+            strays.claim(target, system, evidence);
             routes.forget(system);
-            noteStrays(system, foreign.values().stream().flatMap(List::stream));
             known.isAnother = false;
             known.isTrusted = true;
             known.searchAt = Instant.MIN;
@@ -331,7 +281,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         for (WantedObject object : plan.puts()) {
             if (twins.apply(object.key()).anyMatch(other -> !other.origin().equals(object.origin()) || !ledgers.owner(other.key()).equals(Optional.of(target)))) {
                 throw new BackendRefusedException(object.key() + " belongs to another target or site, which reaches the same system by another route."
-                        + " Give it another name, or check the proxy. If they are two systems, run " + command(target, system));
+                        + " Give it another name, or check the proxy. If they are two systems, run " + trustCommand(target, system));
             }
         }
         Map<Boolean, List<ObjectKey>> stay = plan.deletes().stream().collect(Collectors.partitioningBy(key -> twins.apply(key).findAny().isPresent()));
@@ -346,7 +296,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         } catch (BackendUnavailableException e) {
             log.atWarn().addKeyValue("system", system).addKeyValue("reason", e.reason()).log("the identity of an unused system stays stored");
         }
-        strays.remove(system);
+        strays.set(system, Stream.empty());
         Optional.ofNullable(systems.get(system)).ifPresent(known -> known.isAnother = false);
         health.recognised(system);
     }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +109,29 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
                     + ". Check the proxy. To move to another system, remove the endpoint first");
         }
         return false;
+    }
+
+    /** Whether a proxy would be refused for a system that has objects of a target's site. */
+    static boolean leadsElsewhere(TargetId target, URI system, String proxy, String site, Evidence evidence) {
+        URI route = ProxiedUri.of(ProxiedUri.atSite(system), proxy);
+        Map<ObjectKey, ObjectKey> keys = Stream.of(target)
+                .filter(evidence.ledgers().targets()::contains)
+                .flatMap(one -> evidence.ledgers().of(one).settled(system).stream())
+                .filter(object -> site(object.origin()).equals(site))
+                .collect(Collectors.toMap(WantedObject::key, object -> object.key().at(route)));
+        boolean isAllowed = false;
+        try {
+            evidence.hosts().require(target, route);
+            isAllowed = true;
+            return !keys.isEmpty() && !new Reroute(system, route, keys).isSameSystem(target, evidence);
+        } catch (BackendException e) {
+            return isAllowed && e instanceof BackendRefusedException;
+        }
+    }
+
+    /** The entry at the top that a node is in. */
+    static String site(Path origin) {
+        return origin.isRoot() ? "" : origin.elements().getFirst().keys().toString();
     }
 
     /** Whether the old route lacks all objects, as after a reinstallation. It may lead to the system that gets them now. */

@@ -1,0 +1,80 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.SystemAlarm;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The objects that were meant for one system, and are at another one too. Thread-safe. */
+final class Strays {
+    /** How many of each kind a search finds. */
+    static final int FOUND_MAX = BulkWriter.PORTION_MAX;
+
+    private final Ledgers ledgers;
+
+    /** By the wrong system, under their keys at the right one. */
+    private final Map<URI, Set<ObjectKey>> found = new ConcurrentHashMap<>();
+
+    Strays(Ledgers ledgers) {
+        this.ledgers = ledgers;
+    }
+
+    boolean isAnywhere(ObjectKey key) {
+        return found.values().stream().anyMatch(some -> some.contains(key));
+    }
+
+    boolean isAt(URI system, ObjectKey key) {
+        return found.getOrDefault(system, Set.of()).contains(key);
+    }
+
+    void set(URI system, Stream<WantedObject> objects) {
+        Set<ObjectKey> keys = objects.map(WantedObject::key).collect(Collectors.toSet());
+        found.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
+    }
+
+    /** The alarm about those of one system. It names none of them. */
+    Optional<SystemAlarm> alarm(TargetId target, URI system) {
+        String counts = found.getOrDefault(system, Set.of()).stream()
+                .filter(key -> !isClaimed(key.at(system)))
+                .collect(Collectors.groupingBy(key -> key.kind().name(), TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(kind -> kind.getKey() + ": " + kind.getValue() + (kind.getValue() < FOUND_MAX ? "" : " or more"))
+                .collect(Collectors.joining(", "));
+        return counts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SystemAlarm(
+                        "objects-of-another-system",
+                        SystemAlarm.Severity.MAJOR,
+                        "it has objects that were meant for another system (" + counts + "). Delete them there with " + Recognizer.trustCommand(target, system)));
+    }
+
+    /** Puts a system's strays into a target's ledger, so that the next change deletes them. One stays unless its own system has it too. */
+    void claim(TargetId target, URI system, Evidence evidence) throws BackendException {
+        List<WantedObject> all = evidence.foreign(target, system, Set.of(), Integer.MAX_VALUE);
+        for (Map.Entry<URI, List<WantedObject>> other : all.stream().collect(Collectors.groupingBy(WantedObject::system)).entrySet()) {
+            TargetId owner = ledgers.owner(other.getValue().getFirst().key()).orElse(target);
+            if (!evidence.leadsTo(target, system, other.getKey()).orElse(true)) {
+                List<WantedObject> copies = evidence.shown(owner, other.getKey(), other.getValue()).stream()
+                        .filter(object -> !isClaimed(object.key().at(system)))
+                        .toList();
+                evidence.client().reroute(copies.stream().collect(Collectors.toMap(WantedObject::key, object -> object.key().at(system))));
+                copies.forEach(object -> ledgers.recover(target, new WantedObject(object.key().at(system), system, Path.ROOT, object.body()), true));
+            }
+        }
+        set(system, all.stream());
+    }
+
+    private boolean isClaimed(ObjectKey key) {
+        return ledgers.owning(key).filter(ledger -> ledger.knows(key)).isPresent();
+    }
+}
