@@ -37,8 +37,8 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     private static final int CHANGES_MAX = 100;
     private static final int NAMESAKES_MAX = 10;
 
-    /** Whether the device has a new address, and whether its host key or certificate is known to be new, or to be the same. */
-    public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged) {
+    /** Whether the device has a new address, whether its host key or certificate is known to be new or the same, and its last answer. */
+ public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged, boolean wasAnother) {
         public boolean isNew() {
             return hasMoved || hasChanged;
         }
@@ -58,7 +58,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
 
     /** Judges the device by its comparison with a configuration that it was given. */
     public Answer of(TargetSnapshot given, Observed.Compared found) throws BackendRefusedException, BackendUnavailableException {
-        if (!identity.isNew() && found.edits().isEmpty()) {
+        if (!identity.isNew() && !identity.wasAnother() && found.edits().isEmpty()) {
             return Answer.SAME_OR_EMPTY;
         }
         List<TargetSnapshot> ours = Stream.of(
@@ -95,12 +95,14 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
             return rest.stream().filter(one -> !json(one, ours.path()).equals(Optional.of(ours.json()))).toList();
         }
         return rest.stream()
-                .filter(one -> (identity.isNew() || !differences.isEmpty()) && others.mayAnswer().test(one.target()))
-                .limit(NAMESAKES_MAX)
-                .toList();
+ .filter(one -> (identity.isNew() || identity.wasAnother() || !differences.isEmpty()) && others.mayAnswer().test(one.target()))
+ .limit(identity.wasAnother() ? Long.MAX_VALUE : NAMESAKES_MAX).toList();
     }
 
-    /** The one target that was sent a value of the device. That value stands in place of ours, or the device has all values of the target. */
+    /**
+     * The one target that was sent values of the device. They stand in place of ours, or the device has all values of the target. They have
+     * to outnumber that target's own values in whose place the device has others.
+     */
     private @Nullable TargetId owner(
             TargetSnapshot device, List<Edit> differences, List<TargetSnapshot> ours, List<TargetSnapshot> suspects, List<TargetSnapshot> rest) {
         List<Match> conflicts = differences.stream()
@@ -109,16 +111,19 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
                 .filter(this::isTelling)
                 .limit(CONFLICTS_MAX)
                 .toList();
-        return suspects.stream()
-                .filter(suspect -> (values(suspect).allMatch(value -> has(device, value)) ? values(suspect) : conflicts.stream())
-                        .anyMatch(value -> has(suspect, value)
-                                && ours.stream().noneMatch(one -> has(one, value))
-                                && rest.stream().noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()))
-                                && others.mayAnswer().test(suspect.target())
-                                && !hadBefore(value)))
-                .map(TargetSnapshot::target)
-                .findFirst()
-                .orElse(null);
+        for (TargetSnapshot suspect : suspects) {
+            Predicate<Match> isItsOwn = value -> has(suspect, value)
+                    && ours.stream().noneMatch(one -> has(one, value))
+                    && rest.stream().noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()));
+            long found = (values(suspect).allMatch(value -> has(device, value)) ? values(suspect) : conflicts.stream())
+                    .filter(value -> isItsOwn.test(value) && others.mayAnswer().test(suspect.target()) && !hadBefore(value))
+                    .limit(CONFLICTS_MAX)
+                    .count();
+            if (found > 0 && found > values(suspect).filter(value -> device.read(value.instance().id()).isPresent() && !has(device, value)).filter(isItsOwn).limit(found).count()) {
+                return suspect.target();
+            }
+        }
+        return null;
     }
 
     /** A device that starts from an older configuration shows the values that our changes have replaced. */

@@ -166,7 +166,7 @@ public final class Hold {
         HoldRecord stored = holds.get(id);
         boolean areKnown = !identity.isEmpty() && !stored.identity().isEmpty();
         return new DeviceRecognition.Identity(
-                hasMoved(stored), areKnown && !identity.equals(stored.identity()), areKnown && identity.equals(stored.identity()));
+                hasMoved(stored), areKnown && !identity.equals(stored.identity()), areKnown && identity.equals(stored.identity()), stored.suspicion() == Reason.EXCHANGED);
     }
 
     public DeviceRecognition.Others others(String identity) {

@@ -49,6 +49,8 @@ class DeliveryCheckTest {
             LIST            | REPORT | true  | import, colleague port[b]/mtu=1400, undo 1, undo 2, correct
             LEAF            | CORRECT | false | import, exchange, change motd=u, timer, exchange
             LEAF            | ADOPT | false | failed_read, exchange, change motd=u, timer
+            LEAF            | CORRECT | false | import, exchange, undo 1, restart
+            LEAF            | CORRECT | false | service motd=b, lost_answer, service motd=b, restart
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -269,7 +270,7 @@ public final class Judge {
                             || !changed.contains(rule + "/action"),
                     "2 a part of a rule stays",
                     node);
-            if (names(said, node) || isUnlogged || isEmptied(node)) {
+            if (names(said, node) || isUnlogged || isEmptied(node) || isRestoredUnseen(node)) {
                 return;
             }
             boolean isOurs = waiting.stream()
@@ -279,8 +280,7 @@ public final class Judge {
             // The result of a retry names what it overwrites, and one without an answer has no result.
             boolean isUntold = fault == Step.Kind.LOST_ANSWER && !isPreviewed();
             require(isOurs || isUnread || isUntold || !had.has(node), "4 a colleague's value goes unnamed", node);
-            require(
-                    (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
+            require( (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
                     "1 a write that no preview showed",
                     node);
         }
@@ -291,7 +291,15 @@ public final class Judge {
             return changed.stream().anyMatch(other -> Values.isWithin(other, around));
         }
 
-        private boolean isPreviewed() {
+        /** While another device answers, an undo has no preview. The node may then get only what it had before the undone change. */
+ private boolean isRestoredUnseen(String node) {
+   return step.kind() == Step.Kind.EXCHANGE && waiting.stream()
+      .filter(one -> one.undone() != 0 && one.preview().equals("held"))
+      .map(one -> Optional.ofNullable(effects.get(one.undone())))
+      .anyMatch(undone -> undone.map(effect -> Objects.equals(has.get(node), effect.before().get(node))).orElse(true));
+ }
+
+ private boolean isPreviewed() {
             return waiting.size() == 1 && after.transactions() > before.transactions();
         }
 
@@ -357,7 +365,7 @@ public final class Judge {
                         .results()
                         .forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
                 changed.forEach(node -> require(
-                        Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node),
+                        Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node) || isRestoredUnseen(node),
                         "5 applied, but the device differs",
                         node));
                 RETURNS.matcher(waiting.size() == 1 ? told.preview() : "")

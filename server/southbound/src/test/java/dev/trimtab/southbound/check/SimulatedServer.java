@@ -212,7 +212,7 @@ final class SimulatedServer implements BackendHistory {
  private void identify() {
    DevicePlanner planner = planner();
    TargetSnapshot given = log.get(confirmed).snapshot();
-   var recognition = new DeviceRecognition(planner.state(), planner.reads(), new DeviceRecognition.Identity(false, hasNewKey, !hasNewKey),
+   var recognition = new DeviceRecognition(planner.state(), planner.reads(), new DeviceRecognition.Identity(false, hasNewKey, !hasNewKey, isAnother),
        new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
    try {
      isAnother = planner.observe(given, false, null) instanceof Observed.Compared found
