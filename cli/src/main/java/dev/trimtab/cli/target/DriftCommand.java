@@ -214,7 +214,7 @@ public final class DriftCommand {
 
     private static List<String> skipped(CorrectionDto correction) {
         return new Lines()
-                .addEach("{} is held, and gets nothing", correction.holdsOrEmpty().stream().filter(hold -> !hold.ends()).map(BackendHoldDto::backend).toList())
+                .addEach("except for {}, which is held and gets nothing", correction.holdsOrEmpty().stream().filter(hold -> !hold.ends()).map(BackendHoldDto::backend).toList())
                 .toList();
     }
 

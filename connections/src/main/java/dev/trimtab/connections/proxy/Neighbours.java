@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The backends that can tell whether a proxy leads to the right site. Those that cannot be read, such as user planes, ask them before each
+ * The backends that can tell whether a proxy leads to the right site. Those that cannot tell, such as user planes, ask them before each
  * write. The name of no proxy is empty. Thread-safe. Source: ADR 148.
  */
 public final class Neighbours {
@@ -34,8 +34,8 @@ public final class Neighbours {
         return byProxy.getOrDefault(proxy, Set.of()).stream().anyMatch(test);
     }
 
-    /** The reason why a backend that cannot be read gets nothing. */
+    /** The reason why a backend that cannot tell gets nothing. */
     public static String reason(String proxy) {
-        return "it cannot be read, and waits while the proxy " + proxy + " leads to another site's systems";
+        return "nothing shows that it is the right one, so it waits while the proxy " + proxy + " leads to another site's systems";
     }
 }

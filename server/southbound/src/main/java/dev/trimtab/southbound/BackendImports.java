@@ -88,8 +88,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                                     + target + "' says why it is refused")
                     .asException();
         }
-        Drift drift =
-                source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        if (source.drift().isEmpty() && backends.of(target).stream().anyMatch(one -> !one.report().heldSystems().isEmpty())) {
+ throw new Failure.FailedPrecondition("nothing is adopted, since another system answers; see 'trimtab targets " + target + "'").asException(); }
+ Drift drift = source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
         if (drift.edits().isEmpty() && drift.count() > 0) {
             throw new Failure.FailedPrecondition(Drift.NOT_ADOPTABLE).asException();
         }

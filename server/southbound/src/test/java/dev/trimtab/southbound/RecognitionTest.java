@@ -126,6 +126,7 @@ class RecognitionTest {
         await().until(() -> router.device().configuration().contains("r1"));
         router.awaitState("in-sync");
         assertThat(router.device().configuration()).contains("new").doesNotContain("old");
+ assertThat(router.preview(ConfiguredRouter.update("/net/host-key[name=main]/private-key", "'old'"))).contains("each login fails");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.hold.HostKeys;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OwnedList;
 import dev.trimtab.southbound.observe.PresentTree;
@@ -83,8 +84,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 .forEach(saving -> overwritten(saving, plan, all));
         add(
                 Streams.concat(
-                        undoneImport(logged),
-                        unsaved(logged, plan),
+                        undoneImport(logged), hostKeys(logged), unsaved(logged, plan),
                         restored(plan).filter(_ -> logged.lineage().isUndo()),
                         leftBehind(plan),
                         attributed(plan)),
@@ -279,7 +279,12 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                         .map(edit -> "! " + edit.path() + ": where the device differs, " + then));
     }
 
-    private Stream<String> unsaved(LoggedChange logged, Plan plan) {
+    private static Stream<String> hostKeys(LoggedChange logged) {
+ return logged.edits().stream().filter(edit -> edit instanceof Edit.Put && edit.before() != null && HostKeys.mayBeAt(edit.path())).limit(1)
+   .map(edit -> "! " + edit.path() + " may be the device's SSH host key. Once the device uses the new one, each login fails until you pin it");
+ }
+
+ private Stream<String> unsaved(LoggedChange logged, Plan plan) {
         Revision undone = logged.lineage().undone();
         return !plan.removed().isEmpty()
                         && !undone.equals(Revision.NONE)

@@ -37,7 +37,10 @@ public final class HostKeys {
         return !Nodes.at(configuration, Path.parse(KEYSTORE)).isEmpty() || !in(configuration).isEmpty();
     }
 
-    /** The places at which a configuration has to take what a device has, so that the device keeps its host key. */
+    /** Whether a node may be a part of a host key. */
+ public static boolean mayBeAt(Path node) { return node.elements().stream().anyMatch(element -> element.name().matches("(.*:)?(host-key|asymmetric-key)")); }
+
+ /** The places at which a configuration has to take what a device has, so that the device keeps its host key. */
     public static List<Path> toKeep(TargetSnapshot configuration, TargetSnapshot device) {
         List<Path> configured = in(configuration);
         return Stream.concat(configured.stream(), in(device).stream())

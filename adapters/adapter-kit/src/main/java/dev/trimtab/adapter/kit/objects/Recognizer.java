@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.SystemsHealth;
+import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.Recognition;
 import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.connections.proxy.ProxiedUri;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,8 +38,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Recognizer implements AllowedHosts, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Recognizer.class);
-    private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
-    private static final Duration SEARCH_RETRY = Duration.ofMinutes(1);
+    
+ /** The pauses between two searches for the objects of other systems. They begin anew when any system's answer changes. */
+ private static final Backoff SEARCHES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+
  
     private static final int NAMED_MAX = 10;
 
@@ -58,7 +62,11 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private final Runnable leave;
         private volatile boolean isAnother;
         private boolean isTrusted;
-        private Instant searchAt = Instant.MIN;
+        private volatile Instant searchAt = Instant.MIN;
+ private final AtomicInteger searches = new AtomicInteger();
+
+ /** The address of the system that answers in its place; null if that is not known. */
+ private volatile @Nullable URI other;
 
         Known(URI system) {
             this.system = system;
@@ -119,7 +127,8 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
                     .stream()
                     .map(node -> String.join(" ", node.elements().getLast().keys().values()))
                     .toList();
-            throw BackendUnavailableException.another(reason(endpoint)
+            URI other = Objects.requireNonNull(systems.get(endpoint)).other;
+ throw BackendUnavailableException.another(reason(endpoint) + (other != null && ledgers.of(target).isPresent(other) ? ". It has the objects of " + other : "")
                     + (waiting.isEmpty() ? "" : ". These suspensions wait, so the cards still have service: "
                             + String.join(", ", waiting.subList(0, Math.min(waiting.size(), NAMED_MAX)))
                             + (waiting.size() > NAMED_MAX ? " and " + (waiting.size() - NAMED_MAX) + " more" : ""))
@@ -147,16 +156,17 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     }
 
     /**
-     * Asks a system anew, and fails unless it is the right one. One that cannot be read asks its neighbours.
+     * Asks a system anew, and fails unless it is the right one. One that shows nothing of its own asks its neighbours.
      *
      * @param puts the objects that are about to be written
      */
     void verify(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
         hosts.require(target, system);
         String proxy = ProxiedUri.proxy(system).orElse("");
-        boolean isRead = systems.containsKey(system) && ask(target, system, puts);
+        boolean hasOwn = systems.containsKey(system) && ask(target, system, puts);
         require(target, system);
-        if (!proxy.isEmpty() && !isRead && client.mayBeExchanged() && neighbours.any(proxy, Neighbours.Neighbour::isAnother)) {
+        if (!proxy.isEmpty() && !hasOwn && client.mayBeExchanged() && neighbours.any(proxy, one -> !one.equals(systems.get(system)) && one.isAnother())
+ && evidence.shown(target, system, evidence.own(system).toList()).isEmpty()) {
             throw BackendUnavailableException.unfinished(system + " gets nothing: " + Neighbours.reason(proxy));
         }
     }
@@ -175,7 +185,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
 
     
 
-    /** False if the system has no object that can be read. Only silence or a new identity makes a failed read block a write. */
+    /** Returns whether the system has shown an object of its own. Only silence or a new identity makes a failed read block a write. */
     private boolean ask(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
         Known known = Objects.requireNonNull(systems.get(system));
         List<WantedObject> readable = puts.stream().filter(object -> object.key().kind().isReadable()).toList();
@@ -185,23 +195,16 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         }
         synchronized (known) {
             boolean isNew = false;
-            try {
+ boolean hasOwn = false; try {
                 String identity = client.forTarget(target).identity(system).orElse("");
                 isNew = !identity.isEmpty() && !routes.identity(system).isEmpty() && !identity.equals(routes.identity(system));
-                if (isNew || known.isAnother || (ledgers.hasOtherSystems(system) && !isPlainlySame(target, known, readable))) {
-                    search(target, known, isNew);
-                }
+                if (isNew || known.isAnother || ledgers.hasOtherSystems(system)) { hasOwn = (!isNew && !known.isAnother && isPlainlySame(target, known, readable)) || search(target, known, isNew); }
                 if (!known.isAnother && !identity.isEmpty()) {
                     routes.setIdentity(system, identity);
                 }
             } catch (BackendException e) {
                 if (isNew || (e instanceof BackendUnavailableException failure && failure.isSilence() && !known.isAnother)) {
-                    throw e;
-                }
-            }
-        }
-        return true;
-    }
+                    throw e; } } return hasOwn; } }
 
     /** One object of its own is enough, but for a search now and then. Drift that is to be repaired may come by a second route. */
     private boolean isPlainlySame(TargetId target, Known known, List<WantedObject> puts) throws BackendException {
@@ -210,8 +213,8 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
                 && !evidence.shown(target, known.system, evidence.own(known.system).limit(1).toList()).isEmpty();
     }
 
-    /** A system that was sent nothing yet, and has another one's objects, may be that one by a second route. */
-    private void search(TargetId target, Known known, boolean hasNewIdentity) throws BackendException {
+    /** A system that was sent nothing yet, and has another one's objects, may be that one by a second route. Returns whether it has its own. */
+    private boolean search(TargetId target, Known known, boolean hasNewIdentity) throws BackendException {
         URI system = known.system;
         List<WantedObject> sent = evidence.any(system);
         boolean hasOwn = !evidence.shown(target, system, evidence.own(system).toList()).isEmpty();
@@ -222,14 +225,13 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         if (isAnother && !known.isAnother) {
             log.atWarn().addKeyValue("system", system).addKeyValue("answers", proof.map(WantedObject::system).orElse(null)).log("another system answers");
         }
-        known.isAnother = isAnother;
-        if (isAnother) {
-            health.exchanged(system, proof.flatMap(object -> ledgers.owner(object.key())));
-            return;
-        }
+        if (isAnother != known.isAnother || (hasNewIdentity && !isAnother)) { searchSoon(); }
+ known.other = proof.map(WantedObject::system).orElse(null);
+ known.isAnother = isAnother; if (isAnother) {
+            health.exchanged(system, proof.flatMap(object -> ledgers.owner(object.key()))); return false; }
         health.recognised(system);
         sortOut(target, known, foreign);
-    }
+ return hasOwn; }
 
     /** The objects of another address either show a second route to this system, or are strays. */
     private void sortOut(TargetId target, Known known, List<WantedObject> foreign) throws BackendException {
@@ -244,11 +246,11 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             routes.setAlias(system, other.getKey(), other.getValue());
         }
         strays.set(system, foreign.stream().filter(object -> !areSame.getOrDefault(object.system(), !strays.isAt(system, object.key()))));
-        known.searchAt = Instant.now().plus(areSame.size() < others.size() ? SEARCH_RETRY : SEARCH_INTERVAL);
+        known.searchAt = Instant.now().plus(SEARCHES.after(known.searches.incrementAndGet()));
     }
 
     Optional<SystemAlarm> alarm(TargetId target, URI system) {
-        return strays.alarm(target, system);
+        return strays.alarm(target, system, this::isAnother);
     }
 
     /** Takes a person's word that the right system answers, and that it is no other one's by a second route. */
@@ -262,10 +264,13 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             routes.forget(system);
             known.isAnother = false;
             known.isTrusted = true;
-            known.searchAt = Instant.MIN;
-        }
-        health.recognised(system);
-    }
+            }
+ searchSoon();
+ health.recognised(system); }
+
+ private void searchSoon() {
+   for (Known known : systems.values()) { known.searches.set(0); known.searchAt = Instant.MIN; }
+ }
 
     /**
      * The plan without the deletions of objects that are wanted by another route to the same system.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,8 +42,15 @@ final class Strays {
         found.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
     }
 
-    /** The alarm about those of one system. It names none of them. */
-    Optional<SystemAlarm> alarm(TargetId target, URI system) {
+    /**
+ * The alarm about those of one system. It names none of them.
+ *
+ * @param isMissing selects the systems in whose place another one answers
+ */
+ Optional<SystemAlarm> alarm(TargetId target, URI system, Predicate<URI> isMissing) {
+ String advice = found.getOrDefault(system, Set.of()).stream().map(ObjectKey::endpoint).anyMatch(isMissing)
+   ? "That system does not answer at its own address, so this may be it: check the tunnels"
+   : "Delete them there with " + Recognizer.trustCommand(target, system);
         String counts = found.getOrDefault(system, Set.of()).stream()
                 .filter(key -> !isClaimed(key.at(system)))
                 .collect(Collectors.groupingBy(key -> key.kind().name(), TreeMap::new, Collectors.counting()))
@@ -55,7 +63,7 @@ final class Strays {
                 : Optional.of(new SystemAlarm(
                         "objects-of-another-system",
                         SystemAlarm.Severity.MAJOR,
-                        "it has objects that were meant for another system (" + counts + "). Delete them there with " + Recognizer.trustCommand(target, system)));
+                        "it has objects that were meant for another system (" + counts + "). " + advice));
     }
 
     /** Puts a system's strays into a target's ledger, so that the next change deletes them. One stays unless its own system has it too. */
