@@ -38,7 +38,7 @@ public final class DriftCommand {
     private final Supplier<Boolean> dryRun;
     private final Supplier<String> backend;
     private final Supplier<String> trust;
- private final Supplier<Boolean> deletesMost;
+    private final Supplier<Boolean> deletesMost;
     private final Supplier<Boolean> frees;
     private final Supplier<String> access;
     private final Supplier<Boolean> yes;
@@ -57,8 +57,10 @@ public final class DriftCommand {
                 "changes the configuration to match the backend");
         dryRun = drift.flag("--dry-run", "with --correct or --adopt: only shows what would change");
         backend = drift.option("--backend NAME", "with --correct: only this backend of the target");
-        trust = drift.option("--trust NAME", "with --correct: this system, or the device of this target, is the right one although it has what was sent to another; a system loses that");
- deletesMost = drift.flag(
+        trust = drift.option(
+                "--trust NAME",
+                "with --correct: this system, or the device of this target, is the right one although it has what was sent to another; a system loses that");
+        deletesMost = drift.flag(
                 "--delete-most", "with --correct: allows it to delete most of the values of an exclusive device");
         frees = drift.flag(
                 "--free-values",
@@ -87,8 +89,10 @@ public final class DriftCommand {
         needs(dryRun.get() && way.get().isEmpty(), "--dry-run", "--adopt or --correct");
         needs(!backend.get().isEmpty(), "--backend", "--correct");
         needs(!trust.get().isEmpty(), "--trust", "--correct");
- if (!trust.get().isEmpty() && selector.isGiven()) { throw new WrongInputException("--trust needs one target, not a selector"); }
- needs(deletesMost.get(), "--delete-most", "--correct");
+        if (!trust.get().isEmpty() && selector.isGiven()) {
+            throw new WrongInputException("--trust needs one target, not a selector");
+        }
+        needs(deletesMost.get(), "--delete-most", "--correct");
         needs(frees.get(), "--free-values", "--correct");
         needs(!access.get().isEmpty(), access.get(), "--correct");
         return switch (way.get()) {
@@ -134,7 +138,8 @@ public final class DriftCommand {
     }
 
     private int correct(ApiClient api) throws IOException {
-        Call<Void, CorrectionDto> call = correcting(Call.of(TargetsApi.CORRECT_DRIFT, target.get())).filter("trust", trust.get());
+        Call<Void, CorrectionDto> call =
+                correcting(Call.of(TargetsApi.CORRECT_DRIFT, target.get())).filter("trust", trust.get());
         if (dryRun.get() || asks()) {
             CorrectionDto plan = output.print(api, call.query("dry-run", true), this::plan);
             if (plan.refusal() != null) {
@@ -152,7 +157,8 @@ public final class DriftCommand {
                 call,
                 answer -> new Lines()
                         .addEach("access is withheld: {}", answer.withheldOrEmpty())
-                        .add("the backend of {} gets the configuration again", target.get()).addAll(skipped(answer))
+                        .add("the backend of {} gets the configuration again", target.get())
+                        .addAll(skipped(answer))
                         .toList());
         return ExitCode.OK;
     }
@@ -207,14 +213,24 @@ public final class DriftCommand {
                         found.edits().size() - deleted,
                         deleted)
                 .addIf(!found.known(), "the correction overwrites whatever the backend has then")
-                .addAll(effects(plan)).addAll(plan.refusal() == null ? skipped(plan) : List.of())
- .addIf(!trust.get().isEmpty() && !trust.get().equals(plan.target()), "it deletes the objects at {} that were meant for other systems, if those have them", trust.get()).addPresent("it would be refused: {}", plan.refusal())
+                .addAll(effects(plan))
+                .addAll(plan.refusal() == null ? skipped(plan) : List.of())
+                .addIf(
+                        !trust.get().isEmpty() && !trust.get().equals(plan.target()),
+                        "it deletes the objects at {} that were meant for other systems, if those have them",
+                        trust.get())
+                .addPresent("it would be refused: {}", plan.refusal())
                 .toList();
     }
 
     private static List<String> skipped(CorrectionDto correction) {
         return new Lines()
-                .addEach("except for {}, which is held and gets nothing", correction.holdsOrEmpty().stream().filter(hold -> !hold.ends()).map(BackendHoldDto::backend).toList())
+                .addEach(
+                        "except for {}, which is held and gets nothing",
+                        correction.holdsOrEmpty().stream()
+                                .filter(hold -> !hold.ends())
+                                .map(BackendHoldDto::backend)
+                                .toList())
                 .toList();
     }
 

@@ -36,6 +36,7 @@ public final class Neighbours {
 
     /** The reason why a backend that cannot tell gets nothing. */
     public static String reason(String proxy) {
-        return "nothing shows that it is the right one, so it waits while the proxy " + proxy + " leads to another site's systems";
+        return "nothing shows that it is the right one, so it waits while the proxy " + proxy
+                + " leads to another site's systems";
     }
 }

@@ -30,7 +30,7 @@ public final class Proxies implements AutoCloseable {
     private final @Nullable OutboundProxy outbound;
     private final Map<String, ProxyBridge> bridges = new ConcurrentHashMap<>();
     private final Neighbours neighbours = new Neighbours();
- private boolean isClosed;
+    private boolean isClosed;
 
     /** The present settings. */
     public interface Source {
@@ -57,9 +57,11 @@ public final class Proxies implements AutoCloseable {
         return outbound == null ? OutboundProxy.NONE : outbound;
     }
 
-    public Neighbours neighbours() { return neighbours; }
+    public Neighbours neighbours() {
+        return neighbours;
+    }
 
- public synchronized ProxyBridge bridge(String name) throws ProxyException {
+    public synchronized ProxyBridge bridge(String name) throws ProxyException {
         ProxyBridge bridge = bridges.get(name);
         if (isClosed) {
             throw new ProxyException(name, "is not used any more: the server stops");

@@ -40,14 +40,19 @@ record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connec
 
     @Override
     public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
-        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession); }
+        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
+    }
 
- @Override
- public Backend connect(TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
- return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, identity, onSession); }
+    @Override
+    public Backend connect(
+            TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
+        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, identity, onSession);
+    }
 
- @Override
- public Neighbours neighbours() { return gnmi.neighbours(); }
+    @Override
+    public Neighbours neighbours() {
+        return gnmi.neighbours();
+    }
 
     @Override
     public void close() {

@@ -33,7 +33,10 @@ final class AdapterActions {
             if (path.isPresent()) {
                 return Optional.of(call -> {
                     if (controller.isDevice() && controller.hold().mayBeAnother()) {
-                        throw new Failure.FailedPrecondition("the backend of " + controller.id() + " may be another device; see 'trimtab targets " + controller.id().target() + "'").asException();
+                        throw new Failure.FailedPrecondition("the backend of " + controller.id()
+                                        + " may be another device; see 'trimtab targets "
+                                        + controller.id().target() + "'")
+                                .asException();
                     }
                     return call.output(backend.orElseThrow().call(path.get(), call));
                 });

@@ -176,7 +176,7 @@ public final class BackendController implements Controller {
     }
 
     /** A backend with a change goes before those that only wait to be compared. */
- void add(Change change) {
+    void add(Change change) {
         if (!connection.isObserved()) {
             report.committed(change.view().snapshot().revision());
         }
@@ -417,7 +417,11 @@ public final class BackendController implements Controller {
     /** Tells an adapter that one of its systems is the right one. Blocks. */
     void trust(String system) {
         try {
-            running().backend().systems().orElseThrow(() -> new BackendUnavailableException("the adapter is not running")).trust(system);
+            running()
+                    .backend()
+                    .systems()
+                    .orElseThrow(() -> new BackendUnavailableException("the adapter is not running"))
+                    .trust(system);
         } catch (BackendRefusedException | BackendUnavailableException e) {
             throw new Failure.FailedPrecondition(system + " is not trusted: " + e.getMessage()).asException();
         }
@@ -425,7 +429,9 @@ public final class BackendController implements Controller {
 
     /** The target whose backend answers in place of this one, or of one of its systems. */
     Optional<TargetId> otherTarget(String name) {
-        return name.equals(id.name()) ? hold.otherTarget() : report.otherTarget(name).map(TargetId::new);
+        return name.equals(id.name())
+                ? hold.otherTarget()
+                : report.otherTarget(name).map(TargetId::new);
     }
 
     /** Takes back what it has reported: its settings count no more. */

@@ -47,7 +47,13 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
      * @param isOfMany whether the caller has not named the target. Only the holds after a restore or after observing end then
      * @param trusted the system behind an adapter, or the target's name for its device, that is the right one whoever answers; empty for none
      */
-    public record Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany, String trusted) {
+    public record Request(
+            String backend,
+            boolean freesValues,
+            Access access,
+            boolean mayDeleteMost,
+            boolean isOfMany,
+            String trusted) {
         public static final Request OF_MANY = new Request("", false, Access.UNDECIDED, false, true);
 
         public Request(String backend, boolean freesValues, Access access, boolean mayDeleteMost, boolean isOfMany) {
@@ -82,10 +88,15 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         TargetSnapshot present = visible.view().snapshot();
         List<Held> holds = holds(target, request);
         List<BackendController> chosen = chosen(target, request, holds);
-        List<CorrectionPlan> plans = chosen.stream().map(one -> one.correctionPlan(present).keeping(ownHostKeys(one, present))).toList();
+        List<CorrectionPlan> plans = chosen.stream()
+                .map(one -> one.correctionPlan(present).keeping(ownHostKeys(one, present)))
+                .toList();
         boolean deletesMost = plans.stream().anyMatch(CorrectionPlan::deletesMost);
         Optional<List<Path>> revoked = revocations(visible, chosen).map(all -> entries(visible, all));
-        String refusal = ""; if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) { refusal = skipped(target, holds); } else if (deletesMost && !request.mayDeleteMost()) {
+        String refusal = "";
+        if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) {
+            refusal = skipped(target, holds);
+        } else if (deletesMost && !request.mayDeleteMost()) {
             refusal = Observed.Compared.tooManyDeletes(target);
         } else if (asksForAccess(request, chosen) && revoked.isEmpty()) {
             refusal = UNREAD;
@@ -112,8 +123,10 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         VisibleTarget visible = correctable(principal, target);
         List<Held> holds = holds(target, request);
         List<BackendController> chosen = chosen(target, request, holds);
- if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) { throw new Failure.FailedPrecondition(skipped(target, holds)).asException(); }
- if (!request.mayDeleteMost()
+        if (!request.isOfMany() && chosen.isEmpty() && !holds.isEmpty()) {
+            throw new Failure.FailedPrecondition(skipped(target, holds)).asException();
+        }
+        if (!request.mayDeleteMost()
                 && chosen.stream()
                         .filter(one -> ManagementPolicy.of(one.connection()).isExclusive() && one.isDevice())
                         .anyMatch(one ->
@@ -137,7 +150,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         return holds.stream()
                 .filter(one -> !one.ends())
                 .map(one -> (one.backend().equals(BackendId.DEFAULT) ? "its backend" : "the backend " + one.backend())
-                        + " is skipped, because it is held since " + one.since() + "; see 'trimtab targets " + target + "'")
+                        + " is skipped, because it is held since " + one.since() + "; see 'trimtab targets " + target
+                        + "'")
                 .collect(Collectors.joining("; "));
     }
 
@@ -170,17 +184,24 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         if (!trusted.isEmpty()
                 && (request.isOfMany()
                         || named(target, request)
-                                .noneMatch(one -> one.isDevice() ? trusted.equals(target.value()) : one.report().systems().contains(trusted)))) {
-            throw new Failure.FailedPrecondition("only one target's device, by the target's name, or one of its systems can be trusted; 'trimtab targets "
-                            + target + "' lists them")
+                                .noneMatch(one -> one.isDevice()
+                                        ? trusted.equals(target.value())
+                                        : one.report().systems().contains(trusted)))) {
+            throw new Failure.FailedPrecondition(
+                            "only one target's device, by the target's name, or one of its systems can be trusted; 'trimtab targets "
+                                    + target + "' lists them")
                     .asException();
         }
         return named(target, request)
                 .flatMap(one -> Stream.concat(
                         one.hold().reason().stream()
-                                .map(why -> new Held(one.id().name(), why.event(), why.endsOnRequest(request.isOfMany(), trusted.equals(target.value())))),
+                                .map(why -> new Held(
+                                        one.id().name(),
+                                        why.event(),
+                                        why.endsOnRequest(request.isOfMany(), trusted.equals(target.value())))),
                         one.report().heldSystems().stream()
-                                .map(system -> new Held(system, Hold.Reason.EXCHANGED.event(), system.equals(trusted)))))
+                                .map(system ->
+                                        new Held(system, Hold.Reason.EXCHANGED.event(), system.equals(trusted)))))
                 .toList();
     }
 
@@ -195,8 +216,19 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         List<Path> keys = ownHostKeys(backend, present);
         if (!keys.isEmpty()) {
             new BackendImports(backends, reads, transactions)
-                    .importing(principal, present.target(), backend.id().name(), keys, false, change -> transactions.commit(
-                            new Command(principal, change.operations(), "the replacement keeps its host key", "", change.expected(), false)
+                    .importing(
+                            principal,
+                            present.target(),
+                            backend.id().name(),
+                            keys,
+                            false,
+                            change -> transactions.commit(new Command(
+                                            principal,
+                                            change.operations(),
+                                            "the replacement keeps its host key",
+                                            "",
+                                            change.expected(),
+                                            false)
                                     .withLineages(change.lineages())));
         }
     }

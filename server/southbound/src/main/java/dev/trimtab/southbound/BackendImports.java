@@ -68,10 +68,14 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     public Takeover adoption(Principal principal, TargetId target, boolean takesReset) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         backends.require(target);
-        if (!takesReset && backends.of(target).stream().anyMatch(one -> one.hold().isAnother())) {
-            throw new Failure.FailedPrecondition("another device answers in its place; that is adopted only by the target's name").asException();
+        if (!takesReset
+                && backends.of(target).stream().anyMatch(one -> one.hold().isAnother())) {
+            throw new Failure.FailedPrecondition(
+                            "another device answers in its place; that is adopted only by the target's name")
+                    .asException();
         }
-        if (backends.isObserved(target)) { return wholeAdoption(principal, target, takesReset);
+        if (backends.isObserved(target)) {
+            return wholeAdoption(principal, target, takesReset);
         }
         List<Checked> all = driftAtRest(target);
         Checked source = all.stream()
@@ -88,9 +92,15 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                                     + target + "' says why it is refused")
                     .asException();
         }
-        if (source.drift().isEmpty() && backends.of(target).stream().anyMatch(one -> !one.report().heldSystems().isEmpty())) {
- throw new Failure.FailedPrecondition("nothing is adopted, since another system answers; see 'trimtab targets " + target + "'").asException(); }
- Drift drift = source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        if (source.drift().isEmpty()
+                && backends.of(target).stream()
+                        .anyMatch(one -> !one.report().heldSystems().isEmpty())) {
+            throw new Failure.FailedPrecondition(
+                            "nothing is adopted, since another system answers; see 'trimtab targets " + target + "'")
+                    .asException();
+        }
+        Drift drift =
+                source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
         if (drift.edits().isEmpty() && drift.count() > 0) {
             throw new Failure.FailedPrecondition(Drift.NOT_ADOPTABLE).asException();
         }

@@ -84,7 +84,9 @@ public interface Backends extends AnswerSource {
 
     /** The target whose backend answers in place of one of this target's backends or systems. Not everybody may learn of it. */
     default Optional<TargetId> otherTarget(TargetId target, String backendOrSystem) {
-        return of(target).stream().flatMap(one -> one.otherTarget(backendOrSystem).stream()).findFirst();
+        return of(target).stream()
+                .flatMap(one -> one.otherTarget(backendOrSystem).stream())
+                .findFirst();
     }
 
     /** Whether one of its backends is held after a restore. */

@@ -180,7 +180,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 Optional.empty(),
                 List.of()));
         holds.convertOldRecords();
- transactions.avoid(holds);
+        transactions.avoid(holds);
         transactions.confirmedCommits().onDecision(controllers::saveIfDue);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));

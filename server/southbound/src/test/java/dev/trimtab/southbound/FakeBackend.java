@@ -84,7 +84,7 @@ public final class FakeBackend implements Backend {
     final AtomicInteger exchanges = new AtomicInteger();
     volatile Habits habits = Habits.STANDARD;
     volatile boolean readsTimeOut;
- volatile String identity = "";
+    volatile String identity = "";
 
     /** An update with this text ends the session. */
     public volatile @Nullable String fatalText;
@@ -113,7 +113,7 @@ public final class FakeBackend implements Backend {
     public FakeBackend again(ConnectionSettings other, Runnable listener) {
         var next = new FakeBackend(model, tree, other, listener);
         next.habit = habit;
- next.identity = identity;
+        next.identity = identity;
         next.hidden.addAll(hidden);
         return next;
     }
@@ -381,10 +381,12 @@ public final class FakeBackend implements Backend {
     }
 
     @Override
-    public String identity() { return identity; }
+    public String identity() {
+        return identity;
+    }
 
- @Override
- public Habits habits() {
+    @Override
+    public Habits habits() {
         return habits;
     }
 

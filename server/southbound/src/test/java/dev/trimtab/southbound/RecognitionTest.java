@@ -46,7 +46,8 @@ class RecognitionTest {
         router.awaitState("held", "another");
         assertThat(router.southbound.otherTarget(ROUTER, "default")).contains(NEIGHBOUR);
         assertThatThrownBy(() -> correct(BY_NAME)).hasMessageContaining("is skipped");
-        assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, false)).hasMessageContaining("another device");
+        assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, false))
+                .hasMessageContaining("another device");
         assertThat(router.device().changes()).isEmpty();
         assertThat(router.device().configuration()).contains("paris").doesNotContain("9000");
 
@@ -64,7 +65,8 @@ class RecognitionTest {
 
         router.awaitState("held", "another");
         assertThat(router.device().changes()).hasSize(changes);
-        assertThatThrownBy(() -> correct(new Request("", false, Access.UNDECIDED, false, false, "other"))).hasMessageContaining("can be trusted");
+        assertThatThrownBy(() -> correct(new Request("", false, Access.UNDECIDED, false, false, "other")))
+                .hasMessageContaining("can be trusted");
         correct(new Request("", false, Access.UNDECIDED, false, false, "router"));
         await().until(() -> router.device().configuration().contains("ours"));
     }
@@ -118,7 +120,11 @@ class RecognitionTest {
         answer(json("{'net:net':{'host':'spare','host-key':[{'name':'main','private-key':'new'}]}}"), "new key");
         router.awaitState("held", "another", "its host key");
         assertThat(BackendCorrections.skipped(ROUTER, correct(Request.OF_MANY))).contains("skipped");
-        BackendDrift.VisibleDrift plan = router.service().corrections().plan(TestServer.ADMIN, ROUTER, BY_NAME).drift().getFirst();
+        BackendDrift.VisibleDrift plan = router.service()
+                .corrections()
+                .plan(TestServer.ADMIN, ROUTER, BY_NAME)
+                .drift()
+                .getFirst();
         assertThat(plan.edits()).extracting(edit -> edit.path().toString()).containsExactly("/net/host");
         assertThat(plan.reason()).contains("keeps its own host key");
         correct(BY_NAME);
@@ -126,7 +132,8 @@ class RecognitionTest {
         await().until(() -> router.device().configuration().contains("r1"));
         router.awaitState("in-sync");
         assertThat(router.device().configuration()).contains("new").doesNotContain("old");
- assertThat(router.preview(ConfiguredRouter.update("/net/host-key[name=main]/private-key", "'old'"))).contains("each login fails");
+        assertThat(router.preview(ConfiguredRouter.update("/net/host-key[name=main]/private-key", "'old'")))
+                .contains("each login fails");
     }
 
     @Test
@@ -170,7 +177,9 @@ class RecognitionTest {
     /** Returns what its device has. */
     private String addNeighbour(String net) {
         router.server.commit(TestServer.update(
-                TargetId.SYSTEM, "/system/targets/target[name=neighbour]", json("{'model':'net','version':'1.0.0','connection':{'address':'third'}}")));
+                TargetId.SYSTEM,
+                "/system/targets/target[name=neighbour]",
+                json("{'model':'net','version':'1.0.0','connection':{'address':'third'}}")));
         router.result(router.server.commit(TestServer.update(NEIGHBOUR, "/net", json(net))));
         return router.device("third").configuration();
     }
@@ -185,6 +194,9 @@ class RecognitionTest {
     }
 
     private List<BackendCorrections.Held> correct(Request request) {
-        return router.service().corrections().correct(TestServer.ADMIN, ROUTER, request).holds();
+        return router.service()
+                .corrections()
+                .correct(TestServer.ADMIN, ROUTER, request)
+                .holds();
     }
 }

@@ -68,8 +68,10 @@ class RemovedTargetTest {
                                 backlog.close(); // one look is enough
                                 return 1L;
                             }
-                            case "identity" -> { return ""; }
- case "features" -> {
+                            case "identity" -> {
+                                return "";
+                            }
+                            case "features" -> {
                                 return Backend.Features.NONE;
                             }
                             case "hasSessionRollback", "readsExactly" -> {

@@ -139,7 +139,9 @@ class RemoteNetconfTest {
     void twoSitesHaveOneAddressAndTheCentreGetsNoConnection() throws Exception {
         Decoy decoy = parts.keep(new Decoy());
         Netconfd north = device("north");
-        Netconfd south = twinOf("north"); SshSite tunnel = site("north", 2, decoy.port(), north); SshSite other = site("south", 3, decoy.port(), south);
+        Netconfd south = twinOf("north");
+        SshSite tunnel = site("north", 2, decoy.port(), north);
+        SshSite other = site("south", 3, decoy.port(), south);
         String host = "@localhost:" + decoy.port();
         store("sites", "via-north" + host);
         run("models add --name sites --version 1.0.0 --implement radio --credentials sites --from-device via-north"
@@ -177,10 +179,15 @@ class RemoteNetconfTest {
         awaitName(north, "swapped");
         awaitState("south", "in-sync");
 
-        send("PATCH", SYSTEM, "{'proxies':{'proxy':[{'name':'north','url':'socks5://127.0.0.1:1'},{'name':'renamed','url':'%s'}]},'targets':{'target':[{'name':'north','connection':{'proxy':'renamed'}}]}}".formatted(tunnel.url()));
+        send(
+                "PATCH",
+                SYSTEM,
+                "{'proxies':{'proxy':[{'name':'north','url':'socks5://127.0.0.1:1'},{'name':'renamed','url':'%s'}]},'targets':{'target':[{'name':'north','connection':{'proxy':'renamed'}}]}}"
+                        .formatted(tunnel.url()));
         setName("sites", "north", "renamed");
         awaitName(north, "renamed");
-        assertThat(send("PUT", SYSTEM + "/credentials/credential/sites/files?dry-run=true", "{'username':'netconf'}")).contains("drops 2 of the host keys");
+        assertThat(send("PUT", SYSTEM + "/credentials/credential/sites/files?dry-run=true", "{'username':'netconf'}"))
+                .contains("drops 2 of the host keys");
         assertThat(refusal("models add --name x --version 1.0.0 --credentials sites --from-device via-west" + host))
                 .contains("west");
         assertThat(decoy.connections()).isZero();

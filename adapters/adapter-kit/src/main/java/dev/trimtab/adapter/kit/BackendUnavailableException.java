@@ -5,7 +5,7 @@ public final class BackendUnavailableException extends BackendException {
     private static final long serialVersionUID = 1;
 
     private boolean isUnfinished;
- private boolean isAnother;
+    private boolean isAnother;
 
     /** The system answered that it cannot do it now. If it keeps doing so, it counts as unreachable. */
     public BackendUnavailableException(String reason) {

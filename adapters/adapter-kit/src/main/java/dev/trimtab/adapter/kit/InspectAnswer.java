@@ -56,7 +56,7 @@ final class InspectAnswer {
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_TRUST -> backend.trust(target.id(), request.getSystem());
- case PURPOSE_DISCOVER -> {
+            case PURPOSE_DISCOVER -> {
                 Inspector.Discovery found =
                         offered(backend.inspector()).discover(target.id(), parse(request.getConfiguration()));
                 answer.setConfiguration(found.configuration().toString()).addAllSeparable(found.separable());

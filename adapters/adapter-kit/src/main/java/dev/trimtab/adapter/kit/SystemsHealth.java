@@ -41,7 +41,7 @@ public final class SystemsHealth {
     private final Map<TargetId, SortedMap<URI, Health>> targets = new HashMap<>();
     private final Map<TargetId, Map<URI, List<String>>> leftBehind = new HashMap<>();
     private final Map<TargetId, Map<URI, List<SystemAlarm>>> alarms = new HashMap<>();
- private final Map<URI, List<TargetId>> answering = new ConcurrentHashMap<>();
+    private final Map<URI, List<TargetId>> answering = new ConcurrentHashMap<>();
 
     /**
      * How one system is.
@@ -147,9 +147,11 @@ public final class SystemsHealth {
     }
 
     /** Whether a system is one of a target's. */
- public synchronized boolean concerns(TargetId target, URI system) { return targets.getOrDefault(target, Collections.emptySortedMap()).containsKey(system); }
+    public synchronized boolean concerns(TargetId target, URI system) {
+        return targets.getOrDefault(target, Collections.emptySortedMap()).containsKey(system);
+    }
 
- /** The right system answers at an address. */
+    /** The right system answers at an address. */
     public void recognised(URI system) {
         answering.remove(system);
     }

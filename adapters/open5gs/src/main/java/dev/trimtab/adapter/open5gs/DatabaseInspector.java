@@ -8,12 +8,10 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
-
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
-
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;

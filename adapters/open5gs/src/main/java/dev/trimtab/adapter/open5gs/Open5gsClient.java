@@ -93,10 +93,12 @@ final class Open5gsClient implements SharedClient {
     }
 
     @Override
-    public boolean mayBeExchanged() { return true; }
+    public boolean mayBeExchanged() {
+        return true;
+    }
 
- @Override
- public List<ObjectKind> kinds() {
+    @Override
+    public List<ObjectKind> kinds() {
         return KINDS;
     }
 

@@ -61,7 +61,7 @@ final class TargetClient implements SystemClient {
 
     /** The database, once it has answered. */
     Database connect(URI address) throws BackendException {
- shared.context().requireRecognised(address);
+        shared.context().requireRecognised(address);
         Database database = connections.database(address);
         shared.owners().identify(database);
         return database;
@@ -141,14 +141,19 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
-    public Optional<String> identity(URI database) throws BackendException { return connections.database(database).identity(); }
+    public Optional<String> identity(URI database) throws BackendException {
+        return connections.database(database).identity();
+    }
 
- @Override
- public Collection<String> names(URI database, ObjectKind kind) throws BackendException {
- return connections.database(database).list(DatabaseInspector.DOCUMENTS_MAX).stream().map(SubscriberDocument::imsiOf).toList(); }
+    @Override
+    public Collection<String> names(URI database, ObjectKind kind) throws BackendException {
+        return connections.database(database).list(DatabaseInspector.DOCUMENTS_MAX).stream()
+                .map(SubscriberDocument::imsiOf)
+                .toList();
+    }
 
- @Override
- public int readsAtOnce() {
+    @Override
+    public int readsAtOnce() {
         return Database.PORTION;
     }
 

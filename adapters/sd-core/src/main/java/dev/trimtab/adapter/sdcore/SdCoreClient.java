@@ -237,7 +237,9 @@ final class SdCoreClient implements SystemClient {
 
     @Override
     public List<Path> suspensions(List<WantedObject> accepted, ConfigNode configuration) {
-        Set<String> served = accepted.stream().flatMap(object -> Bodies.imsis(object.body()).stream()).collect(Collectors.toSet());
+        Set<String> served = accepted.stream()
+                .flatMap(object -> Bodies.imsis(object.body()).stream())
+                .collect(Collectors.toSet());
         served.retainAll(SimCards.barred(configuration));
         return configuration.entries("onf-site:site", "site-id").stream()
                 .flatMap(site -> site.entries("sim-card", "sim-id").stream())

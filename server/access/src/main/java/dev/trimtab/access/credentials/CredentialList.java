@@ -101,7 +101,9 @@ final class CredentialList {
 
     /** The lines of {@code known_hosts}, without comments. */
     static Stream<String> hostKeys(Map<String, String> files) {
-        return HOST_KEY.matcher(files.getOrDefault("known_hosts", "")).results().map(line -> line.group().strip());
+        return HOST_KEY.matcher(files.getOrDefault("known_hosts", ""))
+                .results()
+                .map(line -> line.group().strip());
     }
 
     Set<String> hostKeys(String name) {

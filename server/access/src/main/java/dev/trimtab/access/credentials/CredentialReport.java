@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 
 /** Keeps the {@code state} of stored credentials up to date. For one thread. */
 public final class CredentialReport {
-    
 
     private final Path folders;
     private final Targets targets;

@@ -96,8 +96,10 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
             if (!old.text(name).equals(next.text(name))) {
                 Set<String> lost = Sets.difference(old.hostKeys(name), next.hostKeys(name));
                 if (!lost.isEmpty()) {
-                    losses.put(CredentialList.path(name), "This replaces or drops " + lost.size() + " of the host keys that the credentials " + name
-                            + " pin. To keep them, use 'trimtab credentials set " + name + "'.");
+                    losses.put(
+                            CredentialList.path(name),
+                            "This replaces or drops " + lost.size() + " of the host keys that the credentials " + name
+                                    + " pin. To keep them, use 'trimtab credentials set " + name + "'.");
                 }
             }
         }

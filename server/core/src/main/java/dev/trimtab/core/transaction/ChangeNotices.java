@@ -125,7 +125,9 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
     private List<String> ofSettings(Principal principal, Change change) {
         Map<Path, String> known = admission.warnings(change.before().root());
         Predicate<Path> mayRead = effects.readable(principal, TargetId.SYSTEM);
-        return Stream.concat(admission.warnings(change.after().root()).entrySet().stream(), admission.losses(change.before(), change.after()))
+        return Stream.concat(
+                        admission.warnings(change.after().root()).entrySet().stream(),
+                        admission.losses(change.before(), change.after()))
                 .filter(warning ->
                         !warning.getValue().equals(known.get(warning.getKey())) && mayRead.test(warning.getKey()))
                 .map(Map.Entry::getValue)

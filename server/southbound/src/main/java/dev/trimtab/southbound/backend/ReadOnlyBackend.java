@@ -53,10 +53,14 @@ public final class ReadOnlyBackend implements Backend {
     }
 
     @Override
-    public String problem() { return device.problem(); }
+    public String problem() {
+        return device.problem();
+    }
 
- @Override
- public String identity() throws BackendUnavailableException { return device.identity(); }
+    @Override
+    public String identity() throws BackendUnavailableException {
+        return device.identity();
+    }
 
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {

@@ -38,7 +38,8 @@ public record CorrectionPlan(
                         new Checked(
                                 checked.backend(),
                                 checked.drift().map(found -> found.without(hostKeys)),
-                                "the device keeps its own host key, which is imported first: " + StateReport.listed(hostKeys)),
+                                "the device keeps its own host key, which is imported first: "
+                                        + StateReport.listed(hostKeys)),
                         deletesMost,
                         hold);
     }

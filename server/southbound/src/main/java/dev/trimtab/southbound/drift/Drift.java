@@ -78,8 +78,19 @@ public record Drift(
 
     /** The same without the differences in some places. */
     Drift without(List<Path> places) {
-        List<Edit> rest = edits.stream().filter(edit -> !Nodes.isWithin(edit.path(), Set.copyOf(places))).toList();
-        return new Drift(checked, rest, count - edits.size() + rest.size(), unfit, leftovers, additions, unknown, orders, hasLostMost);
+        List<Edit> rest = edits.stream()
+                .filter(edit -> !Nodes.isWithin(edit.path(), Set.copyOf(places)))
+                .toList();
+        return new Drift(
+                checked,
+                rest,
+                count - edits.size() + rest.size(),
+                unfit,
+                leftovers,
+                additions,
+                unknown,
+                orders,
+                hasLostMost);
     }
 
     /** Drift that can all be adopted. */

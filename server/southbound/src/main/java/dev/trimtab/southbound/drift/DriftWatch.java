@@ -362,7 +362,9 @@ public final class DriftWatch implements Controller {
         if (!hold.hasAsked(backend.session())) {
             return skip("it has not been asked yet who it is", SOON);
         }
-        long doubts = context.report().doubts(); try { PeriodicImport.Result found = imports.run(commits);
+        long doubts = context.report().doubts();
+        try {
+            PeriodicImport.Result found = imports.run(commits);
             coverage = Coverage.of(
                     context.targets().require(target).model(),
                     Stream.of(Path.ROOT),
@@ -383,7 +385,9 @@ public final class DriftWatch implements Controller {
         }
     }
 
-    /** An observed device is read after a transaction of somebody else. */ public void importIfBehind() { if (imports.isBehind()) {
+    /** An observed device is read after a transaction of somebody else. */
+    public void importIfBehind() {
+        if (imports.isBehind()) {
             check();
         }
     }
@@ -479,10 +483,17 @@ public final class DriftWatch implements Controller {
         List<Edit> unsent = hold.unsentInBackup(context.log(), confirmed, now);
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         boolean hasMoved = hold.compare("").hasMoved();
-        Duration pause = switch (Observed.of(() -> drivers.get().check(given, true, null))) { case Observed.Compared compared -> {
+        Duration pause = switch (Observed.of(() -> drivers.get().check(given, true, null))) {
+            case Observed.Compared compared -> {
                 Predicate<Edit> counts = edit -> Drift.keepsHold(edit, now, hold.isNewer(now));
-                List<Path> deletions = unsent.isEmpty() ? List.of() : Route.between(List.of(confirmed), now).removed();
-                int differences = show(compared.with(stillThere(deletions, confirmed)), context.report().doubts(), counts).count();
+                List<Path> deletions = unsent.isEmpty()
+                        ? List.of()
+                        : Route.between(List.of(confirmed), now).removed();
+                int differences = show(
+                                compared.with(stillThere(deletions, confirmed)),
+                                context.report().doubts(),
+                                counts)
+                        .count();
                 if (!hold.isOn()) {
                     if (hasMoved && differences > 0) {
                         backlog.correct(); // it is an empty replacement
@@ -492,7 +503,8 @@ public final class DriftWatch implements Controller {
                 } else {
                     hold.judge(compared, differences);
                 }
-                yield interval; }
+                yield interval;
+            }
             case Observed.Unknown(Cause cause, String reason) -> {
                 hold.keep(reason, false);
                 yield skip(reason, pauseAfter(cause));
@@ -506,16 +518,20 @@ public final class DriftWatch implements Controller {
 
     /** The differences at nodes whose deletion the backend had not confirmed at the time of the backup. It may have been undone since. */
     private List<Edit> stillThere(List<Path> deletions, TargetSnapshot confirmed) {
-        List<Edit> found = !deletions.isEmpty() && Observed.of(() -> drivers.get().observe(confirmed, true)) instanceof Observed.Compared before
+        List<Edit> found = !deletions.isEmpty()
+                        && Observed.of(() -> drivers.get().observe(confirmed, true)) instanceof Observed.Compared before
                 ? before.differences().toList()
                 : List.of();
         return deletions.stream()
                 .flatMap(path -> Nodes.at(confirmed, path).stream())
                 .flatMap(node -> {
                     Path path = node.instance().path();
-                    List<Edit> inside = found.stream().filter(edit -> Nodes.overlap(edit.path(), path)).toList();
+                    List<Edit> inside = found.stream()
+                            .filter(edit -> Nodes.overlap(edit.path(), path))
+                            .toList();
                     return inside.isEmpty()
-                            ? Stream.of(new Edit.Delete(path, JsonWriter.text(node.instance().schema(), node.node())))
+                            ? Stream.of(new Edit.Delete(
+                                    path, JsonWriter.text(node.instance().schema(), node.node())))
                             : inside.stream().filter(edit -> edit.before() != null);
                 })
                 .toList();
@@ -639,6 +655,4 @@ public final class DriftWatch implements Controller {
             }
         }
     }
-
-
 }

@@ -56,15 +56,15 @@ final class DeviceDriver implements Driver {
     private final Hold hold;
     private final StartupSaver saver;
     private final long term;
- private final Neighbours neighbours;
+    private final Neighbours neighbours;
     private final ChangeSender sender;
 
     private final ResultRecorder recorder;
 
     /** The session in which the device was asked who it is. */
- private long begun;
+    private long begun;
 
- /** Null unless the device waits for a confirmation. */
+    /** Null unless the device waits for a confirmation. */
     private @Nullable Provisional provisional;
 
     /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */
@@ -86,7 +86,7 @@ final class DeviceDriver implements Driver {
         this.setAside = setAside;
         this.hold = hold;
         this.term = parts.term();
- this.neighbours = parts.neighbours();
+        this.neighbours = parts.neighbours();
         this.sender = new ChangeSender(context, backend);
 
         this.recorder = new ResultRecorder(context, backlog);
@@ -174,7 +174,8 @@ final class DeviceDriver implements Driver {
         boolean isComparable = context.sent().unconfirmed().isEmpty()
                 && context.lateSets().remembered().isEmpty()
                 && context.policy().readsBack();
-        return found.filter(_ -> isComparable && !hold.isOn() && !context.connection().isObserved())
+        return found.filter(_ ->
+                        isComparable && !hold.isOn() && !context.connection().isObserved())
                 .map(observed -> Observed.of(() -> {
                     requireSession(begun);
                     sender.fence(term);
@@ -187,15 +188,23 @@ final class DeviceDriver implements Driver {
         String identity = backend.identity();
         String proxy = context.connection().proxy();
         boolean readsBack = context.policy().readsBack();
-        Optional<TargetSnapshot> given = context.sent().confirmed().or(() -> context.sent().snapshots().stream().findFirst());
+        Optional<TargetSnapshot> given = context.sent()
+                .confirmed()
+                .or(() -> context.sent().snapshots().stream().findFirst());
         boolean isRead = readsBack || proxy != null || hold.compare(identity).isNew();
-        Optional<Observed> found = given.filter(one -> isRead && one.model().id().equals(context.settings().model()))
+        Optional<Observed> found = given.filter(one ->
+                        isRead && one.model().id().equals(context.settings().model()))
                 .map(one -> check(one, false, null));
         if (hold.needsAnswer(begun) && !hold.isOn()) {
             if (proxy != null && neighbours.any(proxy, Neighbours.Neighbour::isAnother)) {
                 throw BackendUnavailableException.unfinished(Neighbours.reason(proxy));
             }
-            hold.identify(begun, identity, given.isPresent() && readsBack ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY);
+            hold.identify(
+                    begun,
+                    identity,
+                    given.isPresent() && readsBack
+                            ? DeviceRecognition.Answer.UNKNOWN
+                            : DeviceRecognition.Answer.SAME_OR_EMPTY);
         }
         return found;
     }
@@ -288,7 +297,8 @@ final class DeviceDriver implements Driver {
             return new Outcome.Ended();
         }
         requireSession(begun);
- sender.save(plan); if (plan.change().isEmpty()) {
+        sender.save(plan);
+        if (plan.change().isEmpty()) {
             return confirmed(goal, plan, Evidence.of(plan), false);
         }
         TimedCommit commit = timer(goal);

@@ -84,7 +84,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 .forEach(saving -> overwritten(saving, plan, all));
         add(
                 Streams.concat(
-                        undoneImport(logged), hostKeys(logged), unsaved(logged, plan),
+                        undoneImport(logged),
+                        hostKeys(logged),
+                        unsaved(logged, plan),
                         restored(plan).filter(_ -> logged.lineage().isUndo()),
                         leftBehind(plan),
                         attributed(plan)),
@@ -280,11 +282,15 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     }
 
     private static Stream<String> hostKeys(LoggedChange logged) {
- return logged.edits().stream().filter(edit -> edit instanceof Edit.Put && edit.before() != null && HostKeys.mayBeAt(edit.path())).limit(1)
-   .map(edit -> "! " + edit.path() + " may be the device's SSH host key. Once the device uses the new one, each login fails until you pin it");
- }
+        return logged.edits().stream()
+                .filter(edit -> edit instanceof Edit.Put && edit.before() != null && HostKeys.mayBeAt(edit.path()))
+                .limit(1)
+                .map(
+                        edit -> "! " + edit.path()
+                                + " may be the device's SSH host key. Once the device uses the new one, each login fails until you pin it");
+    }
 
- private Stream<String> unsaved(LoggedChange logged, Plan plan) {
+    private Stream<String> unsaved(LoggedChange logged, Plan plan) {
         Revision undone = logged.lineage().undone();
         return !plan.removed().isEmpty()
                         && !undone.equals(Revision.NONE)

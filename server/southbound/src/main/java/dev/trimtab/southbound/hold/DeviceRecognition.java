@@ -38,7 +38,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     private static final int NAMESAKES_MAX = 10;
 
     /** Whether the device has a new address, whether its host key or certificate is known to be new or the same, and its last answer. */
- public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged, boolean wasAnother) {
+    public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged, boolean wasAnother) {
         public boolean isNew() {
             return hasMoved || hasChanged;
         }
@@ -54,34 +54,52 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     }
 
     /** An exchanged device is another one that the server knows. */
-    public enum Kind { EXCHANGED, ANOTHER, SAME_OR_EMPTY, UNKNOWN }
+    public enum Kind {
+        EXCHANGED,
+        ANOTHER,
+        SAME_OR_EMPTY,
+        UNKNOWN
+    }
 
     /** Judges the device by its comparison with a configuration that it was given. */
-    public Answer of(TargetSnapshot given, Observed.Compared found) throws BackendRefusedException, BackendUnavailableException {
+    public Answer of(TargetSnapshot given, Observed.Compared found)
+            throws BackendRefusedException, BackendUnavailableException {
         if (!identity.isNew() && !identity.wasAnother() && found.edits().isEmpty()) {
             return Answer.SAME_OR_EMPTY;
         }
         List<TargetSnapshot> ours = Stream.of(
-                        List.of(state.withImports(given), state.withLaterChanges(given)), state.sent().snapshots(), state.sent().late())
+                        List.of(state.withImports(given), state.withLaterChanges(given)),
+                        state.sent().snapshots(),
+                        state.sent().late())
                 .flatMap(List::stream)
                 .filter(one -> one.model().equals(given.model()))
                 .toList();
-        List<Edit> differences = found.edits().stream().filter(edit -> ours.stream().noneMatch(one -> agrees(one, edit))).toList();
+        List<Edit> differences = found.edits().stream()
+                .filter(edit -> ours.stream().noneMatch(one -> agrees(one, edit)))
+                .toList();
         List<TargetSnapshot> rest = others.sent()
                 .get()
-                .filter(one -> one.model().equals(given.model()) && !one.target().equals(given.target()))
+                .filter(one ->
+                        one.model().equals(given.model()) && !one.target().equals(given.target()))
                 .toList();
         List<TargetSnapshot> suspects = suspects(rest, differences);
-        boolean needsProof = identity.hasMoved() && !identity.isUnchanged() && differences.isEmpty() && !found.isConclusive();
+        boolean needsProof =
+                identity.hasMoved() && !identity.isUnchanged() && differences.isEmpty() && !found.isConclusive();
 
         boolean hasOwn = false;
         TargetId other = null;
         if (needsProof || !suspects.isEmpty()) {
-            TargetSnapshot device = Nodes.with(given, reads.all(Stream.concat(ours.stream(), suspects.stream()).toList(), given).tree());
-            hasOwn = ours.stream().flatMap(this::values).anyMatch(value -> has(device, value) && rest.stream().noneMatch(one -> has(one, value)));
+            TargetSnapshot device = Nodes.with(
+                    given,
+                    reads.all(Stream.concat(ours.stream(), suspects.stream()).toList(), given)
+                            .tree());
+            hasOwn = ours.stream()
+                    .flatMap(this::values)
+                    .anyMatch(value -> has(device, value) && rest.stream().noneMatch(one -> has(one, value)));
             other = hasOwn ? null : owner(device, differences, ours, suspects, rest);
         }
-        var recognition = new Recognition(hasOwn, other != null, identity.isNew(), hasOtherValues(given, found, differences));
+        var recognition =
+                new Recognition(hasOwn, other != null, identity.isNew(), hasOtherValues(given, found, differences));
         if (recognition.isAnother()) {
             return new Answer(recognition.isExchanged() ? Kind.EXCHANGED : Kind.ANOTHER, other);
         }
@@ -90,13 +108,20 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
 
     /** The configurations that do not have our value where the device differs first. */
     private List<TargetSnapshot> suspects(List<TargetSnapshot> rest, List<Edit> differences) {
-        Edit first = differences.stream().filter(Edit.Put.class::isInstance).findFirst().orElse(null);
+        Edit first = differences.stream()
+                .filter(Edit.Put.class::isInstance)
+                .findFirst()
+                .orElse(null);
         if (first instanceof Edit.Put ours) {
-            return rest.stream().filter(one -> !json(one, ours.path()).equals(Optional.of(ours.json()))).toList();
+            return rest.stream()
+                    .filter(one -> !json(one, ours.path()).equals(Optional.of(ours.json())))
+                    .toList();
         }
         return rest.stream()
- .filter(one -> (identity.isNew() || identity.wasAnother() || !differences.isEmpty()) && others.mayAnswer().test(one.target()))
- .limit(identity.wasAnother() ? Long.MAX_VALUE : NAMESAKES_MAX).toList();
+                .filter(one -> (identity.isNew() || identity.wasAnother() || !differences.isEmpty())
+                        && others.mayAnswer().test(one.target()))
+                .limit(identity.wasAnother() ? Long.MAX_VALUE : NAMESAKES_MAX)
+                .toList();
     }
 
     /**
@@ -104,7 +129,11 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
      * to outnumber that target's own values in whose place the device has others.
      */
     private @Nullable TargetId owner(
-            TargetSnapshot device, List<Edit> differences, List<TargetSnapshot> ours, List<TargetSnapshot> suspects, List<TargetSnapshot> rest) {
+            TargetSnapshot device,
+            List<Edit> differences,
+            List<TargetSnapshot> ours,
+            List<TargetSnapshot> suspects,
+            List<TargetSnapshot> rest) {
         List<Match> conflicts = differences.stream()
                 .filter(edit -> edit instanceof Edit.Put && edit.before() != null)
                 .flatMap(edit -> Nodes.at(device, edit.path()).stream())
@@ -114,12 +143,21 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
         for (TargetSnapshot suspect : suspects) {
             Predicate<Match> isItsOwn = value -> has(suspect, value)
                     && ours.stream().noneMatch(one -> has(one, value))
-                    && rest.stream().noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()));
+                    && rest.stream()
+                            .noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()));
             long found = (values(suspect).allMatch(value -> has(device, value)) ? values(suspect) : conflicts.stream())
-                    .filter(value -> isItsOwn.test(value) && others.mayAnswer().test(suspect.target()) && !hadBefore(value))
+                    .filter(value ->
+                            isItsOwn.test(value) && others.mayAnswer().test(suspect.target()) && !hadBefore(value))
                     .limit(CONFLICTS_MAX)
                     .count();
-            if (found > 0 && found > values(suspect).filter(value -> device.read(value.instance().id()).isPresent() && !has(device, value)).filter(isItsOwn).limit(found).count()) {
+            if (found > 0
+                    && found
+                            > values(suspect)
+                                    .filter(value ->
+                                            device.read(value.instance().id()).isPresent() && !has(device, value))
+                                    .filter(isItsOwn)
+                                    .limit(found)
+                                    .count()) {
                 return suspect.target();
             }
         }
@@ -130,10 +168,15 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     private boolean hadBefore(Match value) {
         Path path = value.instance().path();
         String json = JsonWriter.text(value.instance().schema(), value.node());
-        return state.history().before(Long.MAX_VALUE).limit(CHANGES_MAX).anyMatch(change ->
-                change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), path) && String.valueOf(edit.before()).contains(json))
+        return state.history()
+                .before(Long.MAX_VALUE)
+                .limit(CHANGES_MAX)
+                .anyMatch(change -> change.edits().stream()
+                                .anyMatch(edit -> Nodes.overlap(edit.path(), path)
+                                        && String.valueOf(edit.before()).contains(json))
                         || state.history().overwritten(change.revision()).orElse(List.of()).stream()
-                                .anyMatch(node -> Nodes.overlap(node.path(), path) && node.text().contains(json)));
+                                .anyMatch(node -> Nodes.overlap(node.path(), path)
+                                        && node.text().contains(json)));
     }
 
     /** At a new address, only a device without any configuration is an empty one. A device without our host key has its own. */
@@ -145,7 +188,8 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
         return (identity.hasMoved() && !found.others().isEmpty())
                 || differences.stream()
                         .anyMatch(edit -> (edit.before() != null && (identity.hasMoved() || edit instanceof Edit.Put))
-                                || (identity.hasChanged() && hostKeys.stream().anyMatch(key -> Nodes.overlap(key, edit.path()))));
+                                || (identity.hasChanged()
+                                        && hostKeys.stream().anyMatch(key -> Nodes.overlap(key, edit.path()))));
     }
 
     private Stream<Match> values(TargetSnapshot configuration) {
@@ -155,18 +199,22 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     /** The key of an entry counts only if the entry has nothing else: all devices have a port of that name. */
     private static Stream<Match> values(TargetSnapshot configuration, Instance at) {
         Stream<Match> all = Nodes.below(configuration, at).stream()
-                .flatMap(node -> Nodes.isValue(node.instance().schema()) ? Stream.of(node) : values(configuration, node.instance()));
+                .flatMap(node -> Nodes.isValue(node.instance().schema())
+                        ? Stream.of(node)
+                        : values(configuration, node.instance()));
         if (!at.isEntry()) {
             return all;
         }
-        Map<Boolean, List<Match>> areKeys =
-                all.collect(Collectors.partitioningBy(leaf -> leaf.instance().schema().isKey() || Nodes.repeatsKey(leaf)));
+        Map<Boolean, List<Match>> areKeys = all.collect(
+                Collectors.partitioningBy(leaf -> leaf.instance().schema().isKey() || Nodes.repeatsKey(leaf)));
         return areKeys.getOrDefault(areKeys.getOrDefault(false, List.of()).isEmpty(), List.of()).stream();
     }
 
     private boolean isTelling(Match value) {
         SchemaNode schema = value.instance().schema();
-        return Nodes.isValue(schema) && !Nodes.isDefault(schema, value.node()) && !reads.hashed(state.policy()).contains(value.instance());
+        return Nodes.isValue(schema)
+                && !Nodes.isDefault(schema, value.node())
+                && !reads.hashed(state.policy()).contains(value.instance());
     }
 
     private static boolean has(TargetSnapshot configuration, Match value) {

@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Hold {
     private static final int VALUES_MAX = 20_000;
 
-    
-
     private final ConfigStore store;
     private final boolean isObserved;
     private final Holds holds;
@@ -54,10 +52,10 @@ public final class Hold {
         UNDONE_REMOVAL(Cause.OTHER, "the undo of its removal"),
         MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import"),
- /** Its identity has changed, and it has not been read since. */
- UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
- REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
- EXCHANGED(Cause.ANOTHER, "its last connection");
+        /** Its identity has changed, and it has not been read since. */
+        UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
+        REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
+        EXCHANGED(Cause.ANOTHER, "its last connection");
 
         private final Cause cause;
         private final String event;
@@ -76,14 +74,12 @@ public final class Hold {
         }
 
         /** A request for many targets ends only the holds that begin for many at once. Another target's device has to be trusted expressly. */
- public boolean endsOnRequest(boolean isOfMany, boolean isTrusted) { return isOfMany ? this == RESTORE || this == OBSERVED : isTrusted || this != EXCHANGED; }
+        public boolean endsOnRequest(boolean isOfMany, boolean isTrusted) {
+            return isOfMany ? this == RESTORE || this == OBSERVED : isTrusted || this != EXCHANGED;
+        }
     }
 
-    Hold(ConfigStore store, Holds holds,
-            BackendId backend,
-            String location,
-            boolean isObserved,
-            StateReport report) {
+    Hold(ConfigStore store, Holds holds, BackendId backend, String location, boolean isObserved, StateReport report) {
         this.store = store;
         this.holds = holds;
         this.id = Holds.id(backend);
@@ -113,7 +109,9 @@ public final class Hold {
             if (last.location().isEmpty()) {
                 return last.reason() == null && isBack.getAsBoolean() ? here.heldFor(Reason.UNDONE_REMOVAL) : here;
             }
-            boolean outlasts = last.reason() == Reason.OBSERVED || last.reason() == Reason.UNDONE_REMOVAL || last.reason() == Reason.RESTORE;
+            boolean outlasts = last.reason() == Reason.OBSERVED
+                    || last.reason() == Reason.UNDONE_REMOVAL
+                    || last.reason() == Reason.RESTORE;
             return hasGotChanges || outlasts ? last : here.heldFor(null);
         });
     }
@@ -128,11 +126,14 @@ public final class Hold {
         if (!isRestored || isObserved || stored.suspicion() != null) {
             return isRestored ? stored.suspicion() : Reason.UNRESTORED;
         }
-        return hasMoved(stored) && (stored.reason() == null || stored.reason() == Reason.MIGRATION) ? Reason.NEW_ADDRESS : stored.reason();
+        return hasMoved(stored) && (stored.reason() == null || stored.reason() == Reason.MIGRATION)
+                ? Reason.NEW_ADDRESS
+                : stored.reason();
     }
 
     private boolean hasMoved(HoldRecord stored) {
-        return stored.reason() == Reason.UNDONE_REMOVAL || !(stored.location().isEmpty() || stored.location().equals(location));
+        return stored.reason() == Reason.UNDONE_REMOVAL
+                || !(stored.location().isEmpty() || stored.location().equals(location));
     }
 
     /** Empty if it is not held. Until {@link #begin}, the records say whether it may be. */
@@ -154,9 +155,11 @@ public final class Hold {
         return holds.get(id).identity();
     }
 
-    public synchronized boolean hasAsked(long present) { return session == present; }
+    public synchronized boolean hasAsked(long present) {
+        return session == present;
+    }
 
- /** Whether it is not known yet that the backend of a session is the right one. */
+    /** Whether it is not known yet that the backend of a session is the right one. */
     public synchronized boolean needsAnswer(long present) {
         return session != present || answer.kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
     }
@@ -166,7 +169,10 @@ public final class Hold {
         HoldRecord stored = holds.get(id);
         boolean areKnown = !identity.isEmpty() && !stored.identity().isEmpty();
         return new DeviceRecognition.Identity(
-                hasMoved(stored), areKnown && !identity.equals(stored.identity()), areKnown && identity.equals(stored.identity()), stored.suspicion() == Reason.EXCHANGED);
+                hasMoved(stored),
+                areKnown && !identity.equals(stored.identity()),
+                areKnown && identity.equals(stored.identity()),
+                stored.suspicion() == Reason.EXCHANGED);
     }
 
     public DeviceRecognition.Others others(String identity) {
@@ -183,7 +189,10 @@ public final class Hold {
             case SAME_OR_EMPTY -> last.trusting(location, identity);
             case EXCHANGED -> last.suspected(Reason.EXCHANGED);
             case ANOTHER -> last.suspected(compared.hasMoved() ? null : Reason.REPLACED);
-            case UNKNOWN -> compared.hasChanged() && !compared.hasMoved() && last.suspicion() == null ? last.suspected(Reason.UNIDENTIFIED) : last;
+            case UNKNOWN ->
+                compared.hasChanged() && !compared.hasMoved() && last.suspicion() == null
+                        ? last.suspected(Reason.UNIDENTIFIED)
+                        : last;
         });
     }
 
@@ -210,7 +219,9 @@ public final class Hold {
         return reason != null;
     }
 
-    public boolean isAfterRestore() { return isOn() && isComparable() && holds.get(id).reason() == Reason.RESTORE; }
+    public boolean isAfterRestore() {
+        return isOn() && isComparable() && holds.get(id).reason() == Reason.RESTORE;
+    }
 
     /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
     public boolean awaitsReview() {
@@ -277,7 +288,8 @@ public final class Hold {
     public synchronized void judge(Observed.Compared found, int differences) {
         Reason event = holds.get(id).reason();
         boolean isVerified = event != Reason.RESTORE
-                || (reason == event && found.unfit().isEmpty()
+                || (reason == event
+                        && found.unfit().isEmpty()
                         && uses(Stream.concat(found.differences(), found.others().stream()))
                         && found.isConclusive());
         boolean differs = event == Reason.MIGRATION && !mayBeAnother()
@@ -286,8 +298,12 @@ public final class Hold {
         if (reason == Reason.EXCHANGED) {
             keep("another target's device answers in its place", false);
         } else if (differs) {
-            keep(isAnother() ? "it has other values, and so is another device" : "it differs from the configuration", !found.edits().isEmpty());
-        } else if (!isVerified || (event == Reason.OBSERVED && !isObserved && !found.isConclusive()) || (mayBeAnother() && session >= 0)) {
+            keep(
+                    isAnother() ? "it has other values, and so is another device" : "it differs from the configuration",
+                    !found.edits().isEmpty());
+        } else if (!isVerified
+                || (event == Reason.OBSERVED && !isObserved && !found.isConclusive())
+                || (mayBeAnother() && session >= 0)) {
             keep("not all that it has can be compared", false);
         } else {
             release();

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param suspicion why it may be another backend; null if it is not suspected
  * @param values those that it used at a restore, and that pools skip
  */
-record HoldRecord(String location, String identity, @Nullable Reason reason, @Nullable Reason suspicion, Reading reading, List<String> values) {
+record HoldRecord(
+        String location,
+        String identity,
+        @Nullable Reason reason,
+        @Nullable Reason suspicion,
+        Reading reading,
+        List<String> values) {
     static final HoldRecord NONE = new HoldRecord("", "", null, null, Reading.DONE, List.of());
     static final Codec<HoldRecord> CODEC = Codec.json(HoldRecord::json, (_, json) -> of(json));
 
@@ -47,7 +53,10 @@ record HoldRecord(String location, String identity, @Nullable Reason reason, @Nu
     }
 
     private JsonNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("location", location).put("hold", reason == null ? null : reason.name());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("location", location)
+                .put("hold", reason == null ? null : reason.name());
         if (!identity.isEmpty()) {
             json.put("identity", identity);
         }

@@ -47,17 +47,23 @@ public final class Holds implements UsedValues {
             List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(old.value());
             String state = words.getFirst();
             HoldRecord rest = get(old.id())
-                    .with(state.equals("HELD") || state.equals("RELEASED") ? Reading.DONE : Reading.valueOf(state), words.subList(1, words.size()));
-            commit(List.of(old.removal(), table.change(old.id(), state.equals("RELEASED") ? rest : rest.heldFor(Hold.Reason.RESTORE))));
+                    .with(
+                            state.equals("HELD") || state.equals("RELEASED") ? Reading.DONE : Reading.valueOf(state),
+                            words.subList(1, words.size()));
+            commit(List.of(
+                    old.removal(),
+                    table.change(old.id(), state.equals("RELEASED") ? rest : rest.heldFor(Hold.Reason.RESTORE))));
         }
     }
 
     /** Holds these backends, before their reconcilers start. The values from an earlier restore stay. */
     public void begin(List<BackendId> backends) {
         convertOldRecords();
-        for (List<String> some : Lists.partition(backends.stream().map(Holds::id).toList(), CHANGES_AT_ONCE)) {
+        for (List<String> some :
+                Lists.partition(backends.stream().map(Holds::id).toList(), CHANGES_AT_ONCE)) {
             commit(some.stream()
-                    .map(id -> table.change(id, get(id).heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, get(id).values())))
+                    .map(id -> table.change(
+                            id, get(id).heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, get(id).values())))
                     .toList());
         }
     }
@@ -97,7 +103,9 @@ public final class Holds implements UsedValues {
                 other -> table.rows(other + "#").stream()
                         .map(Table.Row::value)
                         .allMatch(one -> !one.location().equals(location)
-                                && (identity.isEmpty() || one.identity().isEmpty() || one.identity().equals(identity))));
+                                && (identity.isEmpty()
+                                        || one.identity().isEmpty()
+                                        || one.identity().equals(identity))));
     }
 
     @Override

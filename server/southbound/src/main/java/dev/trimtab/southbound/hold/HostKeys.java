@@ -22,11 +22,18 @@ public final class HostKeys {
         return below(configuration, Instance.root(configuration.model()))
                 .filter(node -> node.instance().schema().name().equals("host-key"))
                 .flatMap(key -> Stream.concat(
-                        Stream.of(key.instance().isEntry() ? Nodes.list(key.instance().path()) : key.instance().path()),
+                        Stream.of(
+                                key.instance().isEntry()
+                                        ? Nodes.list(key.instance().path())
+                                        : key.instance().path()),
                         below(configuration, key.instance())
                                 .filter(leaf -> leaf.instance().schema().name().endsWith("keystore-reference"))
                                 .map(leaf -> Path.parse(KEYSTORE)
-                                        .child(new PathElement("asymmetric-key", Map.of("name", leaf.node().body().toString()))))))
+                                        .child(new PathElement(
+                                                "asymmetric-key",
+                                                Map.of(
+                                                        "name",
+                                                        leaf.node().body().toString()))))))
                 .filter(path -> Nodes.isKnown(configuration.model(), path))
                 .distinct()
                 .toList();
@@ -34,18 +41,22 @@ public final class HostKeys {
 
     /** Whether a configuration may have a host key. Only the device may say which entry of a keystore that is. */
     public static boolean mayBeIn(TargetSnapshot configuration) {
-        return !Nodes.at(configuration, Path.parse(KEYSTORE)).isEmpty() || !in(configuration).isEmpty();
+        return !Nodes.at(configuration, Path.parse(KEYSTORE)).isEmpty()
+                || !in(configuration).isEmpty();
     }
 
     /** Whether a node may be a part of a host key. */
- public static boolean mayBeAt(Path node) { return node.elements().stream().anyMatch(element -> element.name().matches("(.*:)?(host-key|asymmetric-key)")); }
+    public static boolean mayBeAt(Path node) {
+        return node.elements().stream().anyMatch(element -> element.name().matches("(.*:)?(host-key|asymmetric-key)"));
+    }
 
- /** The places at which a configuration has to take what a device has, so that the device keeps its host key. */
+    /** The places at which a configuration has to take what a device has, so that the device keeps its host key. */
     public static List<Path> toKeep(TargetSnapshot configuration, TargetSnapshot device) {
         List<Path> configured = in(configuration);
         return Stream.concat(configured.stream(), in(device).stream())
                 .distinct()
-                .filter(place -> !configured.isEmpty() || !Nodes.at(configuration, place).isEmpty())
+                .filter(place ->
+                        !configured.isEmpty() || !Nodes.at(configuration, place).isEmpty())
                 .filter(place -> !nodes(configuration, place).equals(nodes(device, place)))
                 .toList();
     }
@@ -57,6 +68,7 @@ public final class HostKeys {
     private static Stream<Match> below(TargetSnapshot configuration, Instance at) {
         return Nodes.isValue(at.schema())
                 ? Stream.empty()
-                : Nodes.below(configuration, at).stream().flatMap(node -> Stream.concat(Stream.of(node), below(configuration, node.instance())));
+                : Nodes.below(configuration, at).stream()
+                        .flatMap(node -> Stream.concat(Stream.of(node), below(configuration, node.instance())));
     }
 }

@@ -81,8 +81,20 @@ public sealed interface Observed {
 
         /** The same with more differences. */
         public Compared with(List<Edit> more) {
-            return new Compared(Stream.concat(edits.stream(), more.stream()).distinct().toList(), unfit, leftovers, additions, unknown, kept, returned, orders,
-                    hasLostMost, others, isConclusive, deletesMost, remark);
+            return new Compared(
+                    Stream.concat(edits.stream(), more.stream()).distinct().toList(),
+                    unfit,
+                    leftovers,
+                    additions,
+                    unknown,
+                    kept,
+                    returned,
+                    orders,
+                    hasLostMost,
+                    others,
+                    isConclusive,
+                    deletesMost,
+                    remark);
         }
 
         Compared withoutOthers() {

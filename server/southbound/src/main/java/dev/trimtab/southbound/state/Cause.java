@@ -15,8 +15,8 @@ public enum Cause {
     UNRESTORED,
     RESTORE,
     NEW_ADDRESS,
- /** Another backend answers in its place. */
- ANOTHER,
+    /** Another backend answers in its place. */
+    ANOTHER,
     UNDONE_IMPORT,
     OBSERVED,
     OTHER;

@@ -438,11 +438,17 @@ public final class StateReport {
 
     /** The systems in whose place another one answers. */
     public synchronized List<String> heldSystems() {
-        return systems.stream().filter(SystemHealth::isAnother).map(SystemHealth::name).toList();
+        return systems.stream()
+                .filter(SystemHealth::isAnother)
+                .map(SystemHealth::name)
+                .toList();
     }
 
     public synchronized Optional<String> otherTarget(String system) {
-        return systems.stream().filter(one -> one.name().equals(system) && !one.otherTarget().isEmpty()).map(SystemHealth::otherTarget).findFirst();
+        return systems.stream()
+                .filter(one -> one.name().equals(system) && !one.otherTarget().isEmpty())
+                .map(SystemHealth::otherTarget)
+                .findFirst();
     }
 
     /** Whether a system behind the backend cannot be asked what it holds. */
@@ -459,7 +465,7 @@ public final class StateReport {
         sync = ofBackend;
         progress = ofBackend.equals("pending") ? progress : "";
         boolean isHeld = !ofBackend.equals("refused") && systems.stream().anyMatch(SystemHealth::isAnother);
- return leaf("sync", isHeld ? "held" : ofBackend.equals("in-sync") ? confirmed() : ofBackend);
+        return leaf("sync", isHeld ? "held" : ofBackend.equals("in-sync") ? confirmed() : ofBackend);
     }
 
     private String confirmed() {

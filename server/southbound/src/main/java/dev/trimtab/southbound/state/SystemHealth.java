@@ -23,7 +23,9 @@ record SystemHealth(
         Status status,
         Map<String, String> leaves,
         List<String> leftBehind,
-        List<Map<String, String>> alarms, String otherTarget) { static final String ALARM = "alarm";
+        List<Map<String, String>> alarms,
+        String otherTarget) {
+    static final String ALARM = "alarm";
     static final String LEFT_BEHIND = "left-behind";
     private static final int LEFT_BEHIND_MAX = 100;
     static final int ALARMS_MAX = 100;
@@ -74,10 +76,14 @@ record SystemHealth(
                         .collect(Collectors.toMap(
                                 leaf -> leaf, leaf -> told.path(leaf).asText())),
                 told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList(),
-                alarms(told.path(ALARM)), told.path("other-target").asText()); }
+                alarms(told.path(ALARM)),
+                told.path("other-target").asText());
+    }
 
- /** Whether another system answers in its place. */
- boolean isAnother() { return Cause.ANOTHER.word().equals(leaves.get("cause")); }
+    /** Whether another system answers in its place. */
+    boolean isAnother() {
+        return Cause.ANOTHER.word().equals(leaves.get("cause"));
+    }
 
     /** An adapter of its own process may say anything, and one wrong entry must not hide the system's status. */
     private static List<Map<String, String>> alarms(JsonNode list) {

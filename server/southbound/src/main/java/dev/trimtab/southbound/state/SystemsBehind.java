@@ -67,7 +67,10 @@ public final class SystemsBehind implements ReportListener {
                         name,
                         SystemHealth.Status.WAITING,
                         Map.of("reason", "the adapter does not tell any more"),
-                        List.of(), List.of(), "")).toList());
+                        List.of(),
+                        List.of(),
+                        ""))
+                .toList());
     }
 
     private void remove(Path path) {

@@ -156,12 +156,18 @@ final class Configurations {
     }
 
     /** The configuration of another target that has imported a device. */
- static TargetSnapshot ofNeighbour(Values device) {
-   return new TargetSnapshot(new TargetId("neighbour"), SERVED, Revision.NONE.next(), 0, Instant.EPOCH,
-      Nodes.written(first().snapshot(), List.of(new Edit.Put(Path.ROOT, device.json(), null))).intended());
- }
+    static TargetSnapshot ofNeighbour(Values device) {
+        return new TargetSnapshot(
+                new TargetId("neighbour"),
+                SERVED,
+                Revision.NONE.next(),
+                0,
+                Instant.EPOCH,
+                Nodes.written(first().snapshot(), List.of(new Edit.Put(Path.ROOT, device.json(), null)))
+                        .intended());
+    }
 
- static Values values(TargetSnapshot snapshot) {
+    static Values values(TargetSnapshot snapshot) {
         return Values.NONE.merged("/", JsonWriter.text(MODEL.root(), snapshot.root()));
     }
 

@@ -112,12 +112,18 @@ public final class Judge {
     }
 
     /** @param other what the device of another target has while it answers; null while the right one does */
- static void judgeOtherDevice(Shape shape, @Nullable Values other, Scene scene) {
-   require(other == null || other.equals(shape.device().edited("host=n")), "7 a device gets what was meant for another", String.valueOf(other));
-   require((other != null) == scene.state().message().startsWith("another device"), "7 a device is taken for the wrong one", scene.state().toString());
- }
+    static void judgeOtherDevice(Shape shape, @Nullable Values other, Scene scene) {
+        require(
+                other == null || other.equals(shape.device().edited("host=n")),
+                "7 a device gets what was meant for another",
+                String.valueOf(other));
+        require(
+                (other != null) == scene.state().message().startsWith("another device"),
+                "7 a device is taken for the wrong one",
+                scene.state().toString());
+    }
 
- private void note(Step step, Scene before, Told told, Scene after) {
+    private void note(Step step, Scene before, Told told, Scene after) {
         int undone = step.kind() == Step.Kind.UNDO ? Integer.parseInt(step.argument()) : 0;
         boolean isImport = imports.contains(undone) || step.kind().compareTo(Step.Kind.IMPORT) >= 0;
         if (after.transactions() > before.transactions()) {
@@ -280,7 +286,8 @@ public final class Judge {
             // The result of a retry names what it overwrites, and one without an answer has no result.
             boolean isUntold = fault == Step.Kind.LOST_ANSWER && !isPreviewed();
             require(isOurs || isUnread || isUntold || !had.has(node), "4 a colleague's value goes unnamed", node);
-            require( (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
+            require(
+                    (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
                     "1 a write that no preview showed",
                     node);
         }
@@ -292,14 +299,17 @@ public final class Judge {
         }
 
         /** While another device answers, an undo has no preview. The node may then get only what it had before the undone change. */
- private boolean isRestoredUnseen(String node) {
-   return step.kind() == Step.Kind.EXCHANGE && waiting.stream()
-      .filter(one -> one.undone() != 0 && one.preview().equals("held"))
-      .map(one -> Optional.ofNullable(effects.get(one.undone())))
-      .anyMatch(undone -> undone.map(effect -> Objects.equals(has.get(node), effect.before().get(node))).orElse(true));
- }
+        private boolean isRestoredUnseen(String node) {
+            return step.kind() == Step.Kind.EXCHANGE
+                    && waiting.stream()
+                            .filter(one -> one.undone() != 0 && one.preview().equals("held"))
+                            .map(one -> Optional.ofNullable(effects.get(one.undone())))
+                            .anyMatch(undone -> undone.map(effect -> Objects.equals(
+                                            has.get(node), effect.before().get(node)))
+                                    .orElse(true));
+        }
 
- private boolean isPreviewed() {
+        private boolean isPreviewed() {
             return waiting.size() == 1 && after.transactions() > before.transactions();
         }
 
@@ -365,7 +375,10 @@ public final class Judge {
                         .results()
                         .forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
                 changed.forEach(node -> require(
-                        Objects.equals(has.get(node), wanted.get(node)) || names(said, node) || isKept(node) || isRestoredUnseen(node),
+                        Objects.equals(has.get(node), wanted.get(node))
+                                || names(said, node)
+                                || isKept(node)
+                                || isRestoredUnseen(node),
                         "5 applied, but the device differs",
                         node));
                 RETURNS.matcher(waiting.size() == 1 ? told.preview() : "")

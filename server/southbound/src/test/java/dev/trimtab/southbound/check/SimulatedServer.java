@@ -63,8 +63,14 @@ final class SimulatedServer implements BackendHistory {
     private static final BackendId ID = BackendId.of(Configurations.TARGET);
     private static final Principal USER = TestServer.ADMIN;
 
- /** The steps that are tried while another device answers. A correction or an import is then a person's decision for that device. */
- private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(Step.Kind.CHANGE, Step.Kind.SERVICE, Step.Kind.UNDO, Step.Kind.TIMER, Step.Kind.RESTART, Step.Kind.EXCHANGE);
+    /** The steps that are tried while another device answers. A correction or an import is then a person's decision for that device. */
+    private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
+            Step.Kind.CHANGE,
+            Step.Kind.SERVICE,
+            Step.Kind.UNDO,
+            Step.Kind.TIMER,
+            Step.Kind.RESTART,
+            Step.Kind.EXCHANGE);
 
     private final ManagementPolicy policy;
     private final MapRecords store;
@@ -76,14 +82,15 @@ final class SimulatedServer implements BackendHistory {
     private final NavigableSet<Integer> sent;
     private final Map<Integer, TargetSnapshot> late;
     /** The device of another target, from the same template. */
- private final TargetSnapshot neighbour;
+    private final TargetSnapshot neighbour;
 
- /** This target's own device while the neighbour's answers; otherwise null. */
- private @Nullable Values away;
+    /** This target's own device while the neighbour's answers; otherwise null. */
+    private @Nullable Values away;
 
- private boolean hasNewKey;
- private boolean isAnother;
- private Values values; private Step.@Nullable Kind fault;
+    private boolean hasNewKey;
+    private boolean isAnother;
+    private Values values;
+    private Step.@Nullable Kind fault;
     private Known known;
     private int confirmed;
     private String refusal = "";
@@ -113,8 +120,8 @@ final class SimulatedServer implements BackendHistory {
         this.sent = new TreeSet<>(Set.of(0));
         this.late = new TreeMap<>();
         this.values = values;
- this.neighbour = Configurations.ofNeighbour(values.edited("host=n"));
- this.known = Known.confirmed(now());
+        this.neighbour = Configurations.ofNeighbour(values.edited("host=n"));
+        this.known = Known.confirmed(now());
         this.device = new CheckDevice(values, null);
         this.records = new BackendRecords(store, ID);
     }
@@ -127,10 +134,10 @@ final class SimulatedServer implements BackendHistory {
         this.sent = new TreeSet<>(other.sent);
         this.late = new TreeMap<>(other.late);
         this.values = other.values;
- this.neighbour = other.neighbour;
- this.away = other.away;
- this.hasNewKey = other.hasNewKey;
- this.isAnother = other.isAnother;
+        this.neighbour = other.neighbour;
+        this.away = other.away;
+        this.hasNewKey = other.hasNewKey;
+        this.isAnother = other.isAnother;
         this.fault = other.fault;
         this.known = other.known;
         this.confirmed = other.confirmed;
@@ -144,10 +151,14 @@ final class SimulatedServer implements BackendHistory {
         this.records = new BackendRecords(store, ID);
     }
 
-    Values device() { return away == null ? values : away; }
+    Values device() {
+        return away == null ? values : away;
+    }
 
- /** What the neighbour's device has while it answers; otherwise null. */
- @Nullable Values otherDevice() { return away == null ? null : values; }
+    /** What the neighbour's device has while it answers; otherwise null. */
+    @Nullable Values otherDevice() {
+        return away == null ? null : values;
+    }
 
     Values configuration() {
         return log.getLast().values();
@@ -159,7 +170,8 @@ final class SimulatedServer implements BackendHistory {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return values + " " + away + hasNewKey + isAnother + fault + refusal + isHeld + isLateSetDue + correction + isRequestLast + lateDeletes
+        return values + " " + away + hasNewKey + isAnother + fault + refusal + isHeld + isLateSetDue + correction
+                + isRequestLast + lateDeletes
                 + (known.applied() == null)
                 + known.isBehindBacklog() + store.key() + records.imports().paths()
                 + late.values().stream().map(Configurations::values).toList()
@@ -176,9 +188,14 @@ final class SimulatedServer implements BackendHistory {
 
     /** Empty if the step is not possible, or the kernel refuses it. */
     Optional<Told> take(Step step) {
-        if (away != null && !WHILE_EXCHANGED.contains(step.kind())) { return Optional.empty(); }
- if (step.kind() == Step.Kind.EXCHANGE) { return exchange(); }
- if (step.kind() == Step.Kind.COLLEAGUE) { Values before = values;
+        if (away != null && !WHILE_EXCHANGED.contains(step.kind())) {
+            return Optional.empty();
+        }
+        if (step.kind() == Step.Kind.EXCHANGE) {
+            return exchange();
+        }
+        if (step.kind() == Step.Kind.COLLEAGUE) {
+            Values before = values;
             values = values.edited(step.argument()).hashed();
             return Optional.of(told("", false)).filter(_ -> values.isValid() && !values.equals(before));
         }
@@ -195,35 +212,40 @@ final class SimulatedServer implements BackendHistory {
     }
 
     /** Both devices have one host key if the target manages its host name. Without either difference, nothing tells them apart. */
- private Optional<Told> exchange() {
-   Values own = away;
-   hasNewKey = own == null && !log.get(confirmed).values().has("/box/host");
-   if (fault != null && !(fault == Step.Kind.FAILED_READ && hasNewKey)) { return Optional.empty(); }
-   away = own == null ? values : null;
-   values = own == null ? Configurations.values(neighbour) : own;
-   connect(fault);
-   Told told = newSession();
-   values = device.values();
-   fault = null;
-   return Optional.of(told);
- }
+    private Optional<Told> exchange() {
+        Values own = away;
+        hasNewKey = own == null && !log.get(confirmed).values().has("/box/host");
+        if (fault != null && !(fault == Step.Kind.FAILED_READ && hasNewKey)) {
+            return Optional.empty();
+        }
+        away = own == null ? values : null;
+        values = own == null ? Configurations.values(neighbour) : own;
+        connect(fault);
+        Told told = newSession();
+        values = device.values();
+        fault = null;
+        return Optional.of(told);
+    }
 
- /** As the hold does: after a failed read it stays, or begins if the identity is new. */
- private void identify() {
-   DevicePlanner planner = planner();
-   TargetSnapshot given = log.get(confirmed).snapshot();
-   var recognition = new DeviceRecognition(planner.state(), planner.reads(), new DeviceRecognition.Identity(false, hasNewKey, !hasNewKey, isAnother),
-       new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
-   try {
-     isAnother = planner.observe(given, false, null) instanceof Observed.Compared found
-        ? recognition.of(given, found).kind() != DeviceRecognition.Kind.SAME_OR_EMPTY
-        : isAnother || hasNewKey;
-   } catch (BackendRefusedException | BackendUnavailableException _) {
-     isAnother |= hasNewKey;
-   }
- }
+    /** As the hold does: after a failed read it stays, or begins if the identity is new. */
+    private void identify() {
+        DevicePlanner planner = planner();
+        TargetSnapshot given = log.get(confirmed).snapshot();
+        var recognition = new DeviceRecognition(
+                planner.state(),
+                planner.reads(),
+                new DeviceRecognition.Identity(false, hasNewKey, !hasNewKey, isAnother),
+                new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
+        try {
+            isAnother = planner.observe(given, false, null) instanceof Observed.Compared found
+                    ? recognition.of(given, found).kind() != DeviceRecognition.Kind.SAME_OR_EMPTY
+                    : isAnother || hasNewKey;
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            isAnother |= hasNewKey;
+        }
+    }
 
- private void connect(Step.@Nullable Kind with) {
+    private void connect(Step.@Nullable Kind with) {
         device = new CheckDevice(values, with);
         records = new BackendRecords(store, ID);
         status = message = audit = "";
@@ -270,7 +292,9 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private List<BackendPreview> preview(TargetChange change) {
-        try { return isHeld || isAnother ? List.of(BackendPreview.unknown(ID, "held"))
+        try {
+            return isHeld || isAnother
+                    ? List.of(BackendPreview.unknown(ID, "held"))
                     : new DevicePreview(planner(), change, now()).all(_ -> List.of());
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return List.of(BackendPreview.unknown(ID, String.valueOf(e.getMessage())));
@@ -331,7 +355,9 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private Told timer() {
- if (isAnother) { identify(); }
+        if (isAnother) {
+            identify();
+        }
         isLateSetDue = !late.isEmpty();
         if (confirmed < transactions() || correction != null || isLateSetDue || known.applied() == null) {
             deliver();
@@ -346,12 +372,14 @@ final class SimulatedServer implements BackendHistory {
         isLateSetDue = false;
         correction = null;
         isRequestLast = false;
- return newSession();
- }
+        return newSession();
+    }
 
- private Told newSession() {
- identify();
- TargetSnapshot given = log.get(confirmed).snapshot(); boolean isSame = sent.size() == 1 && late.isEmpty()
+    private Told newSession() {
+        identify();
+        TargetSnapshot given = log.get(confirmed).snapshot();
+        boolean isSame = sent.size() == 1
+                && late.isEmpty()
                 && planner().observe(given, false, null) instanceof Observed.Compared found
                 && found.isConclusive()
                 && found.correctable(Correction.AUTOMATIC).isEmpty();
@@ -363,7 +391,9 @@ final class SimulatedServer implements BackendHistory {
     /** The periodic drift check. */
     private void check() {
         Observed.Compared found = compare().orElse(null);
-        if (found == null || isHeld || isAnother) { return; }
+        if (found == null || isHeld || isAnother) {
+            return;
+        }
         if (policy.correctsDrift() && !found.correctable(Correction.AUTOMATIC).isEmpty()) {
             correction = Step.Kind.TIMER;
             deliver();
@@ -389,7 +419,9 @@ final class SimulatedServer implements BackendHistory {
 
     /** The state after {@code trimtab drift}, when the device has no fault. */
     Told.State look() {
- if (isAnother) { return new Told.State("held", "another device answers"); }
+        if (isAnother) {
+            return new Told.State("held", "another device answers");
+        }
         var copy = new SimulatedServer(this);
         copy.connect(null);
         Observed.Compared found = copy.compare().orElse(null);
@@ -413,7 +445,8 @@ final class SimulatedServer implements BackendHistory {
     }
 
     /** One round of the reconciler. */
-    private void deliver() { if (isAnother || (isHeld && compare().map(this::keepsHold).orElse(true))) {
+    private void deliver() {
+        if (isAnother || (isHeld && compare().map(this::keepsHold).orElse(true))) {
             status = "pending";
             return;
         }

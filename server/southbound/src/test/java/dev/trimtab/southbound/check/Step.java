@@ -25,8 +25,8 @@ public record Step(Kind kind, String argument) {
         /** The retry of what waits, and the periodic drift check. */
         TIMER,
         RESTART,
- /** The other end becomes the device of another target, or the right one again. A new session begins. */
- EXCHANGE,
+        /** The other end becomes the device of another target, or the right one again. A new session begins. */
+        EXCHANGE,
         REFUSAL,
         FAILED_READ,
         LOST_ANSWER;

@@ -45,9 +45,9 @@ final class Driver {
     private final Refusals refusals;
     private final Portions portions;
     private final DriftPolicy drift;
- private final Recognizer recognizer;
+    private final Recognizer recognizer;
     private final Instant firstTold;
- private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
+    private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
     Driver(
@@ -58,8 +58,10 @@ final class Driver {
             Duration repeatAfter,
             Clock clock,
             Portions portions,
-            DriftPolicy drift, Recognizer recognizer) { this.drift = drift;
- this.recognizer = recognizer;
+            DriftPolicy drift,
+            Recognizer recognizer) {
+        this.drift = drift;
+        this.recognizer = recognizer;
         this.portions = portions;
         this.fence = fence;
         this.system = system;
@@ -68,8 +70,8 @@ final class Driver {
         this.others = new ForeignObjects(system, client);
         this.repeatAfter = repeatAfter;
         this.clock = clock;
- // Behind a proxy, the neighbours in other adapters have to start before anything is repeated.
- this.firstTold = ProxiedUri.proxy(system).isPresent() ? clock.instant() : Instant.EPOCH;
+        // Behind a proxy, the neighbours in other adapters have to start before anything is repeated.
+        this.firstTold = ProxiedUri.proxy(system).isPresent() ? clock.instant() : Instant.EPOCH;
         this.refusals = new Refusals(repeatAfter, clock);
     }
 
@@ -86,11 +88,11 @@ final class Driver {
         Plan whole = Plan.of(at(endpoint, goal.objects(), overwritten), overwritten, present.reversed(), ledger);
         Set<String> refused = new TreeSet<>();
         var due = new Plan(refusals.due(whole.puts(), refused), whole.returned(), whole.deletes());
- if (!due.isEmpty()) {
-   recognizer.verify(target, system, due.puts());
- }
- Plan plan = recognizer.besideOtherRoutes(target, system, due);
- if (!plan.isEmpty()) {
+        if (!due.isEmpty()) {
+            recognizer.verify(target, system, due.puts());
+        }
+        Plan plan = recognizer.besideOtherRoutes(target, system, due);
+        if (!plan.isEmpty()) {
             checkOtherTargets(target, plan.puts());
             client.check(endpoint, plan.puts(), plan.deletes());
             portions.put(target, endpoint, plan, goal);
@@ -178,9 +180,7 @@ final class Driver {
         return new Plan(puts, plan.returned(), plan.deletes());
     }
 
-    
-
- private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
+    private void checkOtherTargets(TargetId target, List<WantedObject> puts) throws BackendRefusedException {
         Map<URI, SystemContent> checked = new HashMap<>(Map.of(system, new SystemContent(puts, _ -> false, List.of())));
         client.checkOtherTargets(new Combination(checked, ledgers.heldFor(target)));
         BackendRefusedException refusal =

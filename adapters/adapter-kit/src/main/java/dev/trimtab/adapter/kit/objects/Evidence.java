@@ -26,7 +26,8 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
 
     /** Some of the objects that only a system was sent. */
     Stream<WantedObject> own(URI system) {
-        return kinds().flatMap(kind -> ledgers.sent(system, kind).filter(this::isProof).limit(SAMPLE));
+        return kinds().flatMap(
+                        kind -> ledgers.sent(system, kind).filter(this::isProof).limit(SAMPLE));
     }
 
     /** Some of the objects that a system was sent. */
@@ -35,9 +36,10 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
     }
 
     boolean hasSent(URI system) {
- return ledgers.targets().stream().anyMatch(target -> ledgers.of(target).hasReadable(system)); }
+        return ledgers.targets().stream().anyMatch(target -> ledgers.of(target).hasReadable(system));
+    }
 
- private Stream<ObjectKind> kinds() {
+    private Stream<ObjectKind> kinds() {
         return client.kinds().stream().filter(ObjectKind::isReadable);
     }
 
@@ -52,7 +54,9 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
         Set<URI> aliases = routes.aliases(key.endpoint());
         return reader != null
                 && reader.canDrift(key.kind())
-                && ledgers.namesakes(key).noneMatch(other -> !aliases.contains(other.system()) && (other.body().equals(object.body()) || reader.isHeld(other.body(), object.body())))
+                && ledgers.namesakes(key)
+                        .noneMatch(other -> !aliases.contains(other.system())
+                                && (other.body().equals(object.body()) || reader.isHeld(other.body(), object.body())))
                 && (object.body().propertyStream().anyMatch(member -> reader.hasSecrets(key.kind(), member.getKey()))
                         || ledgers.owning(key)
                                 .flatMap(ledger -> ledger.ownership(key))
@@ -76,7 +80,11 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
         hosts.require(target, route);
         SystemClient reader = client.forTarget(target);
         Map<ObjectKey, JsonNode> held = new HashMap<>();
-        for (List<ObjectKey> keys : new Comparison(reader).reads(objects.stream().map(object -> object.key().at(route)).distinct().toList())) {
+        for (List<ObjectKey> keys : new Comparison(reader)
+                .reads(objects.stream()
+                        .map(object -> object.key().at(route))
+                        .distinct()
+                        .toList())) {
             for (List<ObjectKey> portion : Lists.partition(keys, BulkWriter.PORTION_MAX)) {
                 held.putAll(reader.probe(route, portion));
             }
@@ -90,7 +98,8 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
         for (ObjectKind kind : kinds().toList()) {
             Stream.concat(
                             ledgers.sent(route, kind).limit(SAMPLE).map(WantedObject::key),
-                            client.forTarget(target).names(route, kind).stream().map(name -> new ObjectKey(kind, route, name)))
+                            client.forTarget(target).names(route, kind).stream()
+                                    .map(name -> new ObjectKey(kind, route, name)))
                     .distinct()
                     .flatMap(ledgers::namesakes)
                     .filter(object -> !except.contains(object.system()) && isUnique(object))
@@ -98,22 +107,39 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
                     .forEach(candidates::add);
         }
         List<WantedObject> found = shown(target, route, candidates);
- // An object may be as two systems were sent it, although their requests differed.
- Set<ObjectKey> own = shown(target, route, found.stream().flatMap(object -> ledgers.namesakes(object.key())).filter(object -> object.system().equals(route)).toList())
-    .stream().map(WantedObject::key).collect(Collectors.toSet());
- return found.stream().filter(object -> !own.contains(object.key().at(route))).toList();
+        // An object may be as two systems were sent it, although their requests differed.
+        Set<ObjectKey> own = shown(
+                        target,
+                        route,
+                        found.stream()
+                                .flatMap(object -> ledgers.namesakes(object.key()))
+                                .filter(object -> object.system().equals(route))
+                                .toList())
+                .stream()
+                .map(WantedObject::key)
+                .collect(Collectors.toSet());
+        return found.stream()
+                .filter(object -> !own.contains(object.key().at(route)))
+                .toList();
     }
 
     /** Whether a route gives the same answers as that of another system; empty if that cannot be read, or is being changed. */
     Optional<Boolean> leadsTo(TargetId target, URI route, URI other) {
         List<WantedObject> theirs = any(other);
-        List<WantedObject> sample = Stream.concat(theirs.stream(), any(route).stream()).toList();
-        TargetId owner = theirs.stream().flatMap(object -> ledgers.owner(object.key()).stream()).findFirst().orElse(target);
+        List<WantedObject> sample =
+                Stream.concat(theirs.stream(), any(route).stream()).toList();
+        TargetId owner = theirs.stream()
+                .flatMap(object -> ledgers.owner(object.key()).stream())
+                .findFirst()
+                .orElse(target);
         try {
             Map<ObjectKey, JsonNode> before = read(owner, other, sample);
             Map<ObjectKey, JsonNode> here = new HashMap<>();
             read(target, route, sample).forEach((key, body) -> here.put(key.at(other), body));
-            boolean isSame = here.equals(before) && client.forTarget(target).identity(route).equals(client.forTarget(owner).identity(other));
+            boolean isSame = here.equals(before)
+                    && client.forTarget(target)
+                            .identity(route)
+                            .equals(client.forTarget(owner).identity(other));
             return isSame || before.equals(read(owner, other, sample)) ? Optional.of(isSame) : Optional.empty();
         } catch (BackendException _) {
             return Optional.empty();

@@ -24,15 +24,17 @@ final class LedgerContext implements ClientContext {
     private final Fence fence;
     private final Storage storage;
     private final DriftPolicy drift;
- private final Recognizer recognizer;
+    private final Recognizer recognizer;
 
     LedgerContext(
             Ledgers ledgers,
             List<ObjectKind> kinds,
             Consumer<URI> onChange,
             Fence fence,
-            Storage storage, DriftPolicy drift, Recognizer recognizer) {
- this.recognizer = recognizer;
+            Storage storage,
+            DriftPolicy drift,
+            Recognizer recognizer) {
+        this.recognizer = recognizer;
         this.drift = drift;
         this.storage = storage;
         this.fence = fence;
@@ -74,10 +76,12 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
-    public void requireRecognised(URI system) throws BackendUnavailableException { recognizer.requireRecognised(system); }
+    public void requireRecognised(URI system) throws BackendUnavailableException {
+        recognizer.requireRecognised(system);
+    }
 
- @Override
- public Fence fence() {
+    @Override
+    public Fence fence() {
         return fence;
     }
 

@@ -76,9 +76,11 @@ sealed class LedgerView permits Ledger {
         return !index.at(system).present().isEmpty();
     }
 
-    synchronized boolean hasReadable(URI system) { return index.at(system).present().stream().anyMatch(key -> key.kind().isReadable()); }
+    synchronized boolean hasReadable(URI system) {
+        return index.at(system).present().stream().anyMatch(key -> key.kind().isReadable());
+    }
 
- /** The objects at a system and behind it, in the order of creation. */
+    /** The objects at a system and behind it, in the order of creation. */
     synchronized List<ObjectKey> present(URI system) {
         return List.copyOf(index.at(system).present());
     }

@@ -68,12 +68,13 @@ final class ManagedSystem implements AutoCloseable {
             SharedClient client,
             Ledgers ledgers,
             SystemsHealth health,
-            Recognizer recognizer, Fence fence,
+            Recognizer recognizer,
+            Fence fence,
             DriftPolicy drift,
             Runnable wake) {
         this.address = address;
         this.recognizer = recognizer;
- recognizer.watch(address);
+        recognizer.watch(address);
         this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
@@ -91,7 +92,11 @@ final class ManagedSystem implements AutoCloseable {
                         ledgers,
                         fence,
                         settings.repeatAfter(),
-                        clock, portions, drift, recognizer), recognizer);
+                        clock,
+                        portions,
+                        drift,
+                        recognizer),
+                recognizer);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
     }
@@ -137,10 +142,20 @@ final class ManagedSystem implements AutoCloseable {
     /** Hands a target's objects to this system's new route, if it is one. Nothing is deleted by a route that has lost them all. */
     void reroute(TargetId target, Reroute reroute) throws BackendException {
         recognizer.verify(target, reroute);
- boolean isSame = reroute.isSameSystem(target, recognizer.evidence());
- if (!isSame && !reroute.hasLostAll(target, recognizer.evidence())) { return; }
- lock.lock(); try { if (isSame) { client.reroute(reroute.keys()); ledgers.reroute(target, reroute); } else {
- reroute.keys().keySet().stream().filter(key -> key.kind().isReadable()).forEach(key -> ledgers.of(target).noteReleased(address, key)); }
+        boolean isSame = reroute.isSameSystem(target, recognizer.evidence());
+        if (!isSame && !reroute.hasLostAll(target, recognizer.evidence())) {
+            return;
+        }
+        lock.lock();
+        try {
+            if (isSame) {
+                client.reroute(reroute.keys());
+                ledgers.reroute(target, reroute);
+            } else {
+                reroute.keys().keySet().stream()
+                        .filter(key -> key.kind().isReadable())
+                        .forEach(key -> ledgers.of(target).noteReleased(address, key));
+            }
             unfinished.remove(target);
         } finally {
             saveAndUnlock(ledgers.of(target));
@@ -259,7 +274,10 @@ final class ManagedSystem implements AutoCloseable {
     boolean isAllowed(TargetId target) {
         try {
             endpoints.require(target, List.of(address));
-            return true; } catch (BackendException e) { return false; }
+            return true;
+        } catch (BackendException e) {
+            return false;
+        }
     }
 
     /** Marks drifted objects in the ledger, so that they are sent again. */
@@ -388,8 +406,17 @@ final class ManagedSystem implements AutoCloseable {
         boolean isConcerned =
                 !wantedObjects(target).isEmpty() || ledgers.of(target).isPresent(address);
         BackendException failure = null;
- try { if (isConcerned) { recognizer.verify(target, address, List.of()); } } catch (BackendException e) { assignments.checked(target, e); return false; }
- try { endpoints.findLate(target); } catch (BackendException e) {
+        try {
+            if (isConcerned) {
+                recognizer.verify(target, address, List.of());
+            }
+        } catch (BackendException e) {
+            assignments.checked(target, e);
+            return false;
+        }
+        try {
+            endpoints.findLate(target);
+        } catch (BackendException e) {
             failure = e; // one endpoint out of reach; the others are repaired
         }
         try {
@@ -409,7 +436,11 @@ final class ManagedSystem implements AutoCloseable {
 
     private void askForAlarms(TargetId target) {
         try {
-            health.alarms(target, address, Stream.concat(recognizer.alarm(target, address).stream(), client.alarms(target, address).stream()).toList());
+            health.alarms(
+                    target,
+                    address,
+                    Stream.concat(recognizer.alarm(target, address).stream(), client.alarms(target, address).stream())
+                            .toList());
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("the system does not tell its faults");
         }
@@ -444,7 +475,9 @@ final class ManagedSystem implements AutoCloseable {
         lock.lock();
         try {
             boolean isUnused = targets().isEmpty();
-            if (isUnused) { recognizer.forget(address); client.disconnect(address);
+            if (isUnused) {
+                recognizer.forget(address);
+                client.disconnect(address);
             }
             return isUnused;
         } finally {

@@ -39,9 +39,11 @@ public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements C
         return name.endsWith(DISPLACED);
     }
 
-    ObjectKey at(URI other) { return new ObjectKey(kind, other, name); }
+    ObjectKey at(URI other) {
+        return new ObjectKey(kind, other, name);
+    }
 
- ObjectKey displaced() {
+    ObjectKey displaced() {
         return new ObjectKey(kind, endpoint, name + DISPLACED);
     }
 

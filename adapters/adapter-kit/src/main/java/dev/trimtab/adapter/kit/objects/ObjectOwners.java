@@ -31,13 +31,16 @@ final class ObjectOwners {
     /** The claimed objects of the same kind and name at other endpoints. */
     Stream<ObjectKey> namesakes(ObjectKey key) {
         return places.keySet().stream()
-                .filter(place -> place.kind().equals(key.kind()) && !place.endpoint().equals(key.endpoint()))
+                .filter(place ->
+                        place.kind().equals(key.kind()) && !place.endpoint().equals(key.endpoint()))
                 .map(place -> key.at(place.endpoint()))
                 .filter(other -> get(other) != null);
     }
 
     /** Whether a readable object was claimed at another endpoint. */
     boolean hasOthers(URI endpoint) {
-        return places.keySet().stream().anyMatch(place -> place.kind().isReadable() && !place.endpoint().equals(endpoint));
+        return places.keySet().stream()
+                .anyMatch(
+                        place -> place.kind().isReadable() && !place.endpoint().equals(endpoint));
     }
 }

@@ -128,7 +128,9 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(folder.resolve("ledgers"), client.kinds(), Clock.systemUTC()),
                 new FileStorage(folder.resolve("deliveries")),
                 forgotten,
-                AllowedHosts.ALL, new Neighbours(), _ -> Set.of(),
+                AllowedHosts.ALL,
+                new Neighbours(),
+                _ -> Set.of(),
                 Fence.NONE);
     }
 
@@ -169,7 +171,9 @@ public final class ObjectsBackend implements Backend {
                 Ledgers.open(context.storage(), client.kinds(), Clock.systemUTC()),
                 context.storage(),
                 forgotten,
-                AllowedHosts.of(context, client), context.access().proxies().neighbours(), context::adapters,
+                AllowedHosts.of(context, client),
+                context.access().proxies().neighbours(),
+                context::adapters,
                 context.fence());
     }
 
@@ -180,7 +184,9 @@ public final class ObjectsBackend implements Backend {
             Ledgers ledgers,
             Storage storage,
             Set<URI> forgotten,
-            AllowedHosts hosts, Neighbours neighbours, Function<TargetId, Set<String>> adapters,
+            AllowedHosts hosts,
+            Neighbours neighbours,
+            Function<TargetId, Set<String>> adapters,
             Fence fence)
             throws IOException {
         this.fence = fence;
@@ -217,7 +223,7 @@ public final class ObjectsBackend implements Backend {
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
         drift.set(target, info.reportsDrift());
         drift.noteChange(target, info);
- recognizer.configure(target, configuration.json());
+        recognizer.configure(target, configuration.json());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
@@ -400,7 +406,8 @@ public final class ObjectsBackend implements Backend {
     @Override
     public void trust(TargetId target, String system) throws BackendException {
         Watched watched = systems.values().stream()
-                .filter(one -> one.system().address().toString().equals(system) && health.concerns(target, one.system().address()))
+                .filter(one -> one.system().address().toString().equals(system)
+                        && health.concerns(target, one.system().address()))
                 .findFirst()
                 .orElseThrow(() -> new BackendRefusedException("the target has no such system"));
         watched.system().trust(target);
@@ -485,7 +492,7 @@ public final class ObjectsBackend implements Backend {
             watched(address).system().release(target);
         });
         translators.remove(target);
- recognizer.configure(target, null);
+        recognizer.configure(target, null);
         configurations.remove(target);
         states.remove(target);
         recoveries.getOrDefault(target, Map.of()).values().forEach(recovery -> recovery.discard(ledgers.of(target)));
@@ -618,7 +625,7 @@ public final class ObjectsBackend implements Backend {
     public synchronized void close() {
         systems.values().forEach(system -> system.watch().finish());
         recognizer.close();
- client.close(); // what waits for an answer ends here
+        client.close(); // what waits for an answer ends here
         if (isResumed) {
             systems.values().forEach(system -> system.watch().join());
         }
@@ -639,7 +646,10 @@ public final class ObjectsBackend implements Backend {
                     settings,
                     client,
                     ledgers,
-                    health, recognizer, fence, drift,
+                    health,
+                    recognizer,
+                    fence,
+                    drift,
                     () -> wake(address));
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {

@@ -79,8 +79,9 @@ final class Previews {
                 + client.unverifiable()
                         .map(reason -> "it may be another system, and gets its objects all the same: " + reason + "\n")
                         .orElse("");
-        try { recognizer.verify(target, reroute);
- return reroute.isSameSystem(target, recognizer.evidence())
+        try {
+            recognizer.verify(target, reroute);
+            return reroute.isSameSystem(target, recognizer.evidence())
                     ? Optional.of(new Preview(reroute.to().toString(), text, false))
                     : Optional.empty();
         } catch (BackendException e) {

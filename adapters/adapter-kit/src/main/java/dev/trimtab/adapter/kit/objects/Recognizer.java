@@ -38,11 +38,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Recognizer implements AllowedHosts, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Recognizer.class);
-    
- /** The pauses between two searches for the objects of other systems. They begin anew when any system's answer changes. */
- private static final Backoff SEARCHES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
- 
+    /** The pauses between two searches for the objects of other systems. They begin anew when any system's answer changes. */
+    private static final Backoff SEARCHES = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+
     private static final int NAMED_MAX = 10;
 
     private final SharedClient client;
@@ -63,10 +62,10 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private volatile boolean isAnother;
         private boolean isTrusted;
         private volatile Instant searchAt = Instant.MIN;
- private final AtomicInteger searches = new AtomicInteger();
+        private final AtomicInteger searches = new AtomicInteger();
 
- /** The address of the system that answers in its place; null if that is not known. */
- private volatile @Nullable URI other;
+        /** The address of the system that answers in its place; null if that is not known. */
+        private volatile @Nullable URI other;
 
         Known(URI system) {
             this.system = system;
@@ -75,7 +74,10 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
 
         @Override
         public boolean isAnother() {
-            for (TargetId target : ledgers.targets().stream().filter(one -> ledgers.of(one).isPresent(system)).limit(1).toList()) {
+            for (TargetId target : ledgers.targets().stream()
+                    .filter(one -> ledgers.of(one).isPresent(system))
+                    .limit(1)
+                    .toList()) {
                 try {
                     var _ = ask(target, system, List.of());
                 } catch (BackendException _) {
@@ -91,7 +93,14 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         }
     }
 
-    Recognizer(SharedClient client, Ledgers ledgers, AllowedHosts hosts, SystemsHealth health, Storage storage, Neighbours neighbours) throws IOException {
+    Recognizer(
+            SharedClient client,
+            Ledgers ledgers,
+            AllowedHosts hosts,
+            SystemsHealth health,
+            Storage storage,
+            Neighbours neighbours)
+            throws IOException {
         this.client = client;
         this.ledgers = ledgers;
         this.hosts = hosts;
@@ -99,7 +108,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         this.neighbours = neighbours;
         this.routes = new Routes(storage);
         this.strays = new Strays(ledgers);
- this.evidence = new Evidence(client, ledgers, routes, hosts, strays::isAnywhere);
+        this.evidence = new Evidence(client, ledgers, routes, hosts, strays::isAnywhere);
     }
 
     Evidence evidence() {
@@ -122,16 +131,25 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     public void require(TargetId target, URI endpoint) throws BackendException {
         hosts.require(target, endpoint);
         if (isAnother(endpoint)) {
-            List<String> waiting = client.forTarget(target)
-                    .suspensions(ledgers.of(target).settled(endpoint), ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())))
+            List<String> waiting = client
+                    .forTarget(target)
+                    .suspensions(
+                            ledgers.of(target).settled(endpoint),
+                            ConfigNode.root(configurations.getOrDefault(target, MissingNode.getInstance())))
                     .stream()
-                    .map(node -> String.join(" ", node.elements().getLast().keys().values()))
+                    .map(node ->
+                            String.join(" ", node.elements().getLast().keys().values()))
                     .toList();
             URI other = Objects.requireNonNull(systems.get(endpoint)).other;
- throw BackendUnavailableException.another(reason(endpoint) + (other != null && ledgers.of(target).isPresent(other) ? ". It has the objects of " + other : "")
-                    + (waiting.isEmpty() ? "" : ". These suspensions wait, so the cards still have service: "
-                            + String.join(", ", waiting.subList(0, Math.min(waiting.size(), NAMED_MAX)))
-                            + (waiting.size() > NAMED_MAX ? " and " + (waiting.size() - NAMED_MAX) + " more" : ""))
+            throw BackendUnavailableException.another(reason(endpoint)
+                    + (other != null && ledgers.of(target).isPresent(other) ? ". It has the objects of " + other : "")
+                    + (waiting.isEmpty()
+                            ? ""
+                            : ". These suspensions wait, so the cards still have service: "
+                                    + String.join(", ", waiting.subList(0, Math.min(waiting.size(), NAMED_MAX)))
+                                    + (waiting.size() > NAMED_MAX
+                                            ? " and " + (waiting.size() - NAMED_MAX) + " more"
+                                            : ""))
                     + ". If it is an intended replacement, run " + trustCommand(target, endpoint));
         }
     }
@@ -165,8 +183,11 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         String proxy = ProxiedUri.proxy(system).orElse("");
         boolean hasOwn = systems.containsKey(system) && ask(target, system, puts);
         require(target, system);
-        if (!proxy.isEmpty() && !hasOwn && client.mayBeExchanged() && neighbours.any(proxy, one -> !one.equals(systems.get(system)) && one.isAnother())
- && evidence.shown(target, system, evidence.own(system).toList()).isEmpty()) {
+        if (!proxy.isEmpty()
+                && !hasOwn
+                && client.mayBeExchanged()
+                && neighbours.any(proxy, one -> !one.equals(systems.get(system)) && one.isAnother())
+                && evidence.shown(target, system, evidence.own(system).toList()).isEmpty()) {
             throw BackendUnavailableException.unfinished(system + " gets nothing: " + Neighbours.reason(proxy));
         }
     }
@@ -174,8 +195,13 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     /** Fails if a system that cannot be read gets a new proxy, and the site's other systems are different ones there. */
     void verify(TargetId target, Reroute reroute) throws BackendUnavailableException {
         String proxy = ProxiedUri.proxy(reroute.to()).orElse("");
-        Set<String> sites = reroute.keys().keySet().stream().flatMap(key -> ledgers.of(target).origin(key).stream()).map(Reroute::site).collect(Collectors.toSet());
-        if (client.unverifiable().isPresent() && reroute.keepsAddress() && !proxy.isEmpty()
+        Set<String> sites = reroute.keys().keySet().stream()
+                .flatMap(key -> ledgers.of(target).origin(key).stream())
+                .map(Reroute::site)
+                .collect(Collectors.toSet());
+        if (client.unverifiable().isPresent()
+                && reroute.keepsAddress()
+                && !proxy.isEmpty()
                 && neighbours.any(
                         ProxiedUri.proxy(reroute.from()).orElse(""),
                         one -> sites.stream().anyMatch(site -> one.isAnotherBehind(proxy, target.value(), site)))) {
@@ -183,55 +209,90 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         }
     }
 
-    
-
     /** Returns whether the system has shown an object of its own. Only silence or a new identity makes a failed read block a write. */
     private boolean ask(TargetId target, URI system, List<WantedObject> puts) throws BackendException {
         Known known = Objects.requireNonNull(systems.get(system));
-        List<WantedObject> readable = puts.stream().filter(object -> object.key().kind().isReadable()).toList();
+        List<WantedObject> readable =
+                puts.stream().filter(object -> object.key().kind().isReadable()).toList();
         if (readable.isEmpty() && !evidence.hasSent(system)) {
             known.isAnother = false;
             return false;
         }
         synchronized (known) {
             boolean isNew = false;
- boolean hasOwn = false; try {
+            boolean hasOwn = false;
+            try {
                 String identity = client.forTarget(target).identity(system).orElse("");
-                isNew = !identity.isEmpty() && !routes.identity(system).isEmpty() && !identity.equals(routes.identity(system));
-                if (isNew || known.isAnother || ledgers.hasOtherSystems(system)) { hasOwn = (!isNew && !known.isAnother && isPlainlySame(target, known, readable)) || search(target, known, isNew); }
+                isNew = !identity.isEmpty()
+                        && !routes.identity(system).isEmpty()
+                        && !identity.equals(routes.identity(system));
+                if (isNew || known.isAnother || ledgers.hasOtherSystems(system)) {
+                    hasOwn = (!isNew && !known.isAnother && isPlainlySame(target, known, readable))
+                            || search(target, known, isNew);
+                }
                 if (!known.isAnother && !identity.isEmpty()) {
                     routes.setIdentity(system, identity);
                 }
             } catch (BackendException e) {
-                if (isNew || (e instanceof BackendUnavailableException failure && failure.isSilence() && !known.isAnother)) {
-                    throw e; } } return hasOwn; } }
+                if (isNew
+                        || (e instanceof BackendUnavailableException failure
+                                && failure.isSilence()
+                                && !known.isAnother)) {
+                    throw e;
+                }
+            }
+            return hasOwn;
+        }
+    }
 
     /** One object of its own is enough, but for a search now and then. Drift that is to be repaired may come by a second route. */
     private boolean isPlainlySame(TargetId target, Known known, List<WantedObject> puts) throws BackendException {
         return Instant.now().isBefore(known.searchAt)
-                && puts.stream().noneMatch(object -> ledgers.of(target).settledBody(object.key()).equals(Optional.of(object.body())))
-                && !evidence.shown(target, known.system, evidence.own(known.system).limit(1).toList()).isEmpty();
+                && puts.stream()
+                        .noneMatch(object ->
+                                ledgers.of(target).settledBody(object.key()).equals(Optional.of(object.body())))
+                && !evidence.shown(
+                                target,
+                                known.system,
+                                evidence.own(known.system).limit(1).toList())
+                        .isEmpty();
     }
 
     /** A system that was sent nothing yet, and has another one's objects, may be that one by a second route. Returns whether it has its own. */
     private boolean search(TargetId target, Known known, boolean hasNewIdentity) throws BackendException {
         URI system = known.system;
         List<WantedObject> sent = evidence.any(system);
-        boolean hasOwn = !evidence.shown(target, system, evidence.own(system).toList()).isEmpty();
+        boolean hasOwn =
+                !evidence.shown(target, system, evidence.own(system).toList()).isEmpty();
         List<WantedObject> foreign = evidence.foreign(target, system, routes.aliases(system), Strays.FOUND_MAX);
-        Optional<WantedObject> proof = foreign.stream().filter(evidence::isProof).findFirst();
-        boolean hasOtherValues = hasNewIdentity && !hasOwn && evidence.read(target, system, sent).size() > evidence.shown(target, system, sent).size();
-        boolean isAnother = new Recognition(hasOwn, proof.isPresent() && !sent.isEmpty(), hasNewIdentity, hasOtherValues).isAnother();
+        Optional<WantedObject> proof =
+                foreign.stream().filter(evidence::isProof).findFirst();
+        boolean hasOtherValues = hasNewIdentity
+                && !hasOwn
+                && evidence.read(target, system, sent).size()
+                        > evidence.shown(target, system, sent).size();
+        boolean isAnother = new Recognition(
+                        hasOwn, proof.isPresent() && !sent.isEmpty(), hasNewIdentity, hasOtherValues)
+                .isAnother();
         if (isAnother && !known.isAnother) {
-            log.atWarn().addKeyValue("system", system).addKeyValue("answers", proof.map(WantedObject::system).orElse(null)).log("another system answers");
+            log.atWarn()
+                    .addKeyValue("system", system)
+                    .addKeyValue("answers", proof.map(WantedObject::system).orElse(null))
+                    .log("another system answers");
         }
-        if (isAnother != known.isAnother || (hasNewIdentity && !isAnother)) { searchSoon(); }
- known.other = proof.map(WantedObject::system).orElse(null);
- known.isAnother = isAnother; if (isAnother) {
-            health.exchanged(system, proof.flatMap(object -> ledgers.owner(object.key()))); return false; }
+        if (isAnother != known.isAnother || (hasNewIdentity && !isAnother)) {
+            searchSoon();
+        }
+        known.other = proof.map(WantedObject::system).orElse(null);
+        known.isAnother = isAnother;
+        if (isAnother) {
+            health.exchanged(system, proof.flatMap(object -> ledgers.owner(object.key())));
+            return false;
+        }
         health.recognised(system);
         sortOut(target, known, foreign);
- return hasOwn; }
+        return hasOwn;
+    }
 
     /** The objects of another address either show a second route to this system, or are strays. */
     private void sortOut(TargetId target, Known known, List<WantedObject> foreign) throws BackendException {
@@ -240,12 +301,16 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         foreign.forEach(object -> others.add(object.system()));
         Map<URI, Boolean> areSame = new HashMap<>();
         for (URI other : others) {
-            (known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other)).ifPresent(isSame -> areSame.put(other, isSame));
+            (known.isTrusted ? Optional.of(false) : evidence.leadsTo(target, system, other))
+                    .ifPresent(isSame -> areSame.put(other, isSame));
         }
         for (Map.Entry<URI, Boolean> other : areSame.entrySet()) {
             routes.setAlias(system, other.getKey(), other.getValue());
         }
-        strays.set(system, foreign.stream().filter(object -> !areSame.getOrDefault(object.system(), !strays.isAt(system, object.key()))));
+        strays.set(
+                system,
+                foreign.stream()
+                        .filter(object -> !areSame.getOrDefault(object.system(), !strays.isAt(system, object.key()))));
         known.searchAt = Instant.now().plus(SEARCHES.after(known.searches.incrementAndGet()));
     }
 
@@ -264,13 +329,17 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             routes.forget(system);
             known.isAnother = false;
             known.isTrusted = true;
-            }
- searchSoon();
- health.recognised(system); }
+        }
+        searchSoon();
+        health.recognised(system);
+    }
 
- private void searchSoon() {
-   for (Known known : systems.values()) { known.searches.set(0); known.searchAt = Instant.MIN; }
- }
+    private void searchSoon() {
+        for (Known known : systems.values()) {
+            known.searches.set(0);
+            known.searchAt = Instant.MIN;
+        }
+    }
 
     /**
      * The plan without the deletions of objects that are wanted by another route to the same system.
@@ -282,14 +351,21 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         if (aliases.isEmpty()) {
             return plan;
         }
-        Function<ObjectKey, Stream<WantedObject>> twins = key -> ledgers.namesakes(key).filter(other -> aliases.contains(other.key().endpoint()));
+        Function<ObjectKey, Stream<WantedObject>> twins = key -> ledgers.namesakes(key)
+                .filter(other -> aliases.contains(other.key().endpoint()));
         for (WantedObject object : plan.puts()) {
-            if (twins.apply(object.key()).anyMatch(other -> !other.origin().equals(object.origin()) || !ledgers.owner(other.key()).equals(Optional.of(target)))) {
-                throw new BackendRefusedException(object.key() + " belongs to another target or site, which reaches the same system by another route."
-                        + " Give it another name, or check the proxy. If they are two systems, run " + trustCommand(target, system));
+            if (twins.apply(object.key())
+                    .anyMatch(other -> !other.origin().equals(object.origin())
+                            || !ledgers.owner(other.key()).equals(Optional.of(target)))) {
+                throw new BackendRefusedException(object.key()
+                        + " belongs to another target or site, which reaches the same system by another route."
+                        + " Give it another name, or check the proxy. If they are two systems, run "
+                        + trustCommand(target, system));
             }
         }
-        Map<Boolean, List<ObjectKey>> stay = plan.deletes().stream().collect(Collectors.partitioningBy(key -> twins.apply(key).findAny().isPresent()));
+        Map<Boolean, List<ObjectKey>> stay = plan.deletes().stream()
+                .collect(Collectors.partitioningBy(
+                        key -> twins.apply(key).findAny().isPresent()));
         stay.getOrDefault(true, List.of()).forEach(key -> ledgers.of(target).noteReleased(system, key));
         return new Plan(plan.puts(), plan.returned(), stay.getOrDefault(false, List.of()));
     }
@@ -299,7 +375,10 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         try {
             routes.forget(system);
         } catch (BackendUnavailableException e) {
-            log.atWarn().addKeyValue("system", system).addKeyValue("reason", e.reason()).log("the identity of an unused system stays stored");
+            log.atWarn()
+                    .addKeyValue("system", system)
+                    .addKeyValue("reason", e.reason())
+                    .log("the identity of an unused system stays stored");
         }
         strays.set(system, Stream.empty());
         Optional.ofNullable(systems.get(system)).ifPresent(known -> known.isAnother = false);

@@ -92,20 +92,37 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
      */
     boolean isSameSystem(TargetId target, Evidence evidence) throws BackendException {
         SystemClient client = evidence.client().forTarget(target);
-        List<WantedObject> sample = sample(client).stream().flatMap(key -> evidence.ledgers().of(target).lastSent(key).stream()).toList();
+        List<WantedObject> sample = sample(client).stream()
+                .flatMap(key -> evidence.ledgers().of(target).lastSent(key).stream())
+                .toList();
         Map<ObjectKey, JsonNode> held = evidence.read(target, to, sample);
-        List<WantedObject> missing = sample.stream().filter(object -> !held.containsKey(object.key().at(to))).toList();
+        List<WantedObject> missing = sample.stream()
+                .filter(object -> !held.containsKey(object.key().at(to)))
+                .toList();
         List<WantedObject> shown = evidence.shown(target, to, sample);
         boolean hasOwn = shown.stream().anyMatch(evidence::isProof);
-        boolean hasForeign = !hasOwn && !sample.isEmpty() && !evidence.foreign(target, to, Set.of(from), Evidence.SAMPLE).isEmpty();
-        boolean isAnother = new Recognition(hasOwn, hasForeign, true, !hasOwn && held.size() > shown.size() && sample.stream().anyMatch(evidence::isProof)
-                && !oldRouteHas(held, sample, target, evidence)).isAnother();
-        if (!isAnother && (missing.isEmpty() || (!held.isEmpty() && oldRouteHas(Map.of(), missing, target, evidence)))) {
+        boolean hasForeign = !hasOwn
+                && !sample.isEmpty()
+                && !evidence.foreign(target, to, Set.of(from), Evidence.SAMPLE).isEmpty();
+        boolean isAnother = new Recognition(
+                        hasOwn,
+                        hasForeign,
+                        true,
+                        !hasOwn
+                                && held.size() > shown.size()
+                                && sample.stream().anyMatch(evidence::isProof)
+                                && !oldRouteHas(held, sample, target, evidence))
+                .isAnother();
+        if (!isAnother
+                && (missing.isEmpty() || (!held.isEmpty() && oldRouteHas(Map.of(), missing, target, evidence)))) {
             return keepsAddress() || !shown.isEmpty();
         }
         if (keepsAddress()) {
             throw new BackendRefusedException(to + " may be another system than " + from + ": "
-                    + (missing.isEmpty() ? "its objects have other values" : "there is no " + client.nameInLog(missing.getFirst().key().at(to)))
+                    + (missing.isEmpty()
+                            ? "its objects have other values"
+                            : "there is no "
+                                    + client.nameInLog(missing.getFirst().key().at(to)))
                     + ". Check the proxy. To move to another system, remove the endpoint first");
         }
         return false;
@@ -118,7 +135,8 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
                 .filter(evidence.ledgers().targets()::contains)
                 .flatMap(one -> evidence.ledgers().of(one).settled(system).stream())
                 .filter(object -> site(object.origin()).equals(site))
-                .collect(Collectors.toMap(WantedObject::key, object -> object.key().at(route)));
+                .collect(Collectors.toMap(
+                        WantedObject::key, object -> object.key().at(route)));
         boolean isAllowed = false;
         try {
             evidence.hosts().require(target, route);
@@ -136,7 +154,9 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
 
     /** Whether the old route lacks all objects, as after a reinstallation. It may lead to the system that gets them now. */
     boolean hasLostAll(TargetId target, Evidence evidence) {
-        List<WantedObject> sample = evidence.any(from).stream().filter(object -> keys.containsKey(object.key())).toList();
+        List<WantedObject> sample = evidence.any(from).stream()
+                .filter(object -> keys.containsKey(object.key()))
+                .toList();
         return !sample.isEmpty() && oldRouteHas(Map.of(), sample, target, evidence);
     }
 
@@ -155,7 +175,8 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
     }
 
     /** Whether the old route has just this under the names of some objects. What cannot be read is not absent. */
-    private boolean oldRouteHas(Map<ObjectKey, JsonNode> atNewRoute, List<WantedObject> objects, TargetId target, Evidence evidence) {
+    private boolean oldRouteHas(
+            Map<ObjectKey, JsonNode> atNewRoute, List<WantedObject> objects, TargetId target, Evidence evidence) {
         try {
             Map<ObjectKey, JsonNode> held = new HashMap<>();
             evidence.read(target, from, objects).forEach((key, body) -> held.put(key.at(to), body));
@@ -168,8 +189,6 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
     boolean keepsAddress() {
         return ProxiedUri.atSite(from).equals(ProxiedUri.atSite(to));
     }
-
-    
 
     /** The changes of objects, with an update or nothing in place of each pair that only changes a proxy. */
     static List<ObjectChange> merge(List<ObjectChange> changes) {

@@ -1,15 +1,15 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.net.URI;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Storage;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,9 @@ final class Routes {
     /** The other addresses of a system. */
     Set<URI> aliases(URI system) {
         String start = PREFIX + system + " ";
-        return entries.subMap(start, start + Character.MAX_VALUE).values().stream().map(URI::create).collect(Collectors.toSet());
+        return entries.subMap(start, start + Character.MAX_VALUE).values().stream()
+                .map(URI::create)
+                .collect(Collectors.toSet());
     }
 
     void setAlias(URI one, URI other, boolean isSame) throws BackendUnavailableException {
@@ -57,7 +59,8 @@ final class Routes {
 
     private synchronized void write(Map<String, @Nullable String> changes) throws BackendUnavailableException {
         try {
-            if (changes.entrySet().stream().anyMatch(change -> !Objects.equals(entries.get(change.getKey()), change.getValue()))) {
+            if (changes.entrySet().stream()
+                    .anyMatch(change -> !Objects.equals(entries.get(change.getKey()), change.getValue()))) {
                 storage.write(changes);
                 changes.forEach((key, value) -> entries.compute(key, (_, _) -> value));
             }

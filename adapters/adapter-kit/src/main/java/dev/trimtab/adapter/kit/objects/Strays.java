@@ -43,14 +43,16 @@ final class Strays {
     }
 
     /**
- * The alarm about those of one system. It names none of them.
- *
- * @param isMissing selects the systems in whose place another one answers
- */
- Optional<SystemAlarm> alarm(TargetId target, URI system, Predicate<URI> isMissing) {
- String advice = found.getOrDefault(system, Set.of()).stream().map(ObjectKey::endpoint).anyMatch(isMissing)
-   ? "That system does not answer at its own address, so this may be it: check the tunnels"
-   : "Delete them there with " + Recognizer.trustCommand(target, system);
+     * The alarm about those of one system. It names none of them.
+     *
+     * @param isMissing selects the systems in whose place another one answers
+     */
+    Optional<SystemAlarm> alarm(TargetId target, URI system, Predicate<URI> isMissing) {
+        String advice = found.getOrDefault(system, Set.of()).stream()
+                        .map(ObjectKey::endpoint)
+                        .anyMatch(isMissing)
+                ? "That system does not answer at its own address, so this may be it: check the tunnels"
+                : "Delete them there with " + Recognizer.trustCommand(target, system);
         String counts = found.getOrDefault(system, Set.of()).stream()
                 .filter(key -> !isClaimed(key.at(system)))
                 .collect(Collectors.groupingBy(key -> key.kind().name(), TreeMap::new, Collectors.counting()))
@@ -69,14 +71,21 @@ final class Strays {
     /** Puts a system's strays into a target's ledger, so that the next change deletes them. One stays unless its own system has it too. */
     void claim(TargetId target, URI system, Evidence evidence) throws BackendException {
         List<WantedObject> all = evidence.foreign(target, system, Set.of(), Integer.MAX_VALUE);
-        for (Map.Entry<URI, List<WantedObject>> other : all.stream().collect(Collectors.groupingBy(WantedObject::system)).entrySet()) {
+        for (Map.Entry<URI, List<WantedObject>> other : all.stream()
+                .collect(Collectors.groupingBy(WantedObject::system))
+                .entrySet()) {
             TargetId owner = ledgers.owner(other.getValue().getFirst().key()).orElse(target);
             if (!evidence.leadsTo(target, system, other.getKey()).orElse(true)) {
                 List<WantedObject> copies = evidence.shown(owner, other.getKey(), other.getValue()).stream()
                         .filter(object -> !isClaimed(object.key().at(system)))
                         .toList();
-                evidence.client().reroute(copies.stream().collect(Collectors.toMap(WantedObject::key, object -> object.key().at(system))));
-                copies.forEach(object -> ledgers.recover(target, new WantedObject(object.key().at(system), system, Path.ROOT, object.body()), true));
+                evidence.client()
+                        .reroute(copies.stream()
+                                .collect(Collectors.toMap(
+                                        WantedObject::key,
+                                        object -> object.key().at(system))));
+                copies.forEach(object -> ledgers.recover(
+                        target, new WantedObject(object.key().at(system), system, Path.ROOT, object.body()), true));
             }
         }
         set(system, all.stream());

@@ -87,7 +87,9 @@ record SystemWriter(
         try {
             endpoints.drive(target, nothing);
         } catch (BackendException e) {
-            if (isUnfinished(e) && !(isForgotten && ((BackendUnavailableException) e).isAnother())) { throw e; }
+            if (isUnfinished(e) && !(isForgotten && ((BackendUnavailableException) e).isAnother())) {
+                throw e;
+            }
             giveUp(target, e);
         }
     }

@@ -80,8 +80,13 @@ final class Watched {
             return;
         }
         isConnected = true;
-        JsonNode now = MissingNode.getInstance(); // if the system does not answer: an old report would be taken for the present
- try { if (targets.stream().anyMatch(system::isAllowed)) { now = client.report(system.address()); }
+        JsonNode now =
+                MissingNode
+                        .getInstance(); // if the system does not answer: an old report would be taken for the present
+        try {
+            if (targets.stream().anyMatch(system::isAllowed)) {
+                now = client.report(system.address());
+            }
             system.listLeftBehind(targets);
             resyncAt = isInSync ? Instant.now().plus(RESYNC) : Instant.MIN;
         } catch (BackendException e) {

@@ -48,7 +48,9 @@ public record DriftResource(BackendService backends, Changes changes) {
                     case "withhold" -> BackendCorrections.Access.WITHHOLD;
                     default -> throw Json.malformed("'access' is restore or withhold");
                 },
-                call.query().truth("delete-most", false), isOfMany, call.query().text("trust", ""));
+                call.query().truth("delete-most", false),
+                isOfMany,
+                call.query().text("trust", ""));
     }
 
     private DriftDto dto(Principal principal, TargetId target, List<VisibleDrift> all) {

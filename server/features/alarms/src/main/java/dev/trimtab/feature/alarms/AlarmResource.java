@@ -39,7 +39,12 @@ import java.util.stream.Stream;
 
 /** {@code /api/v1/alarms}: the raised alarms as people read them, the worst first and grouped by their causes. */
 record AlarmResource(
-        Kernel kernel, AlarmList list, Sources sources, BackendAlarms backends, Backends connected, Function<String, String> advice) {
+        Kernel kernel,
+        AlarmList list,
+        Sources sources,
+        BackendAlarms backends,
+        Backends connected,
+        Function<String, String> advice) {
     private static final int LISTED_MAX = 1000;
     private static final int BENEATH_MAX = 50;
     private static final int ID_LENGTH = 10;
@@ -182,7 +187,9 @@ record AlarmResource(
                 id.target().value(),
                 id.type(),
                 id.qualifier(),
-                alarm.severity().word(), alarm.text() + otherTarget(id, rights), advice.apply(id.type()),
+                alarm.severity().word(),
+                alarm.text() + otherTarget(id, rights),
+                advice.apply(id.type()),
                 alarm.page(),
                 alarm.raised(),
                 alarm.changed(),

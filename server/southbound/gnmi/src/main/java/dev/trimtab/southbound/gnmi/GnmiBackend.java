@@ -32,7 +32,6 @@ import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.StateOnly;
 import dev.trimtab.proto.v1.Transaction;
 import dev.trimtab.southbound.backend.Backend;
-
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -85,7 +84,7 @@ final class GnmiBackend implements Backend {
     private final ConnectionSettings.Telemetry telemetry;
     private final boolean isEmbeddedAdapter;
     private final PeerKey peer = new PeerKey();
- private volatile long sessionWithoutArbitration = -1;
+    private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile AdapterFeatures announced = AdapterFeatures.getDefaultInstance();
     private volatile Set<Path> actions = Set.of();
@@ -130,10 +129,15 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
-    public String problem() { return connection.problem(); }
+    public String problem() {
+        return connection.problem();
+    }
 
- @Override
- public String identity() throws BackendUnavailableException { tryModules(); return peer.fingerprint(); }
+    @Override
+    public String identity() throws BackendUnavailableException {
+        tryModules();
+        return peer.fingerprint();
+    }
 
     @Override
     public boolean arbitrates() {
@@ -363,7 +367,8 @@ final class GnmiBackend implements Backend {
 
     private List<Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
         try {
-            CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel()).withInterceptors(peer)
+            CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withInterceptors(peer)
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .capabilities(CapabilityRequest.getDefaultInstance());
             features = SetExtension.features(answer.getExtensionList())

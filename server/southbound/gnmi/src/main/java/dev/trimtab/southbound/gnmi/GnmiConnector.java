@@ -46,10 +46,12 @@ public final class GnmiConnector implements Connector {
     }
 
     @Override
-    public Neighbours neighbours() { return proxies.neighbours(); }
+    public Neighbours neighbours() {
+        return proxies.neighbours();
+    }
 
- @Override
- public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+    @Override
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
         ConnectionSettings.Embedded adapter = settings.adapter();
         Dialer dialer = adapter == null
                 ? new NetworkDialer(settings, contexts, credentials, proxies, messageBytesMax, reports)

@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.codec.SetExtension;
-
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -72,10 +71,17 @@ final class GnmiInspection implements Inspection, Systems {
     }
 
     @Override
-    public void prepareCorrection() throws BackendRefusedException, BackendUnavailableException { ask(Purpose.PURPOSE_PREPARE_CORRECTION, ""); }
+    public void prepareCorrection() throws BackendRefusedException, BackendUnavailableException {
+        ask(Purpose.PURPOSE_PREPARE_CORRECTION, "");
+    }
 
- @Override
- public void trust(String system) throws BackendRefusedException, BackendUnavailableException { ask(InspectRequest.newBuilder().setPurpose(Purpose.PURPOSE_TRUST).setSystem(system).build()); }
+    @Override
+    public void trust(String system) throws BackendRefusedException, BackendUnavailableException {
+        ask(InspectRequest.newBuilder()
+                .setPurpose(Purpose.PURPOSE_TRUST)
+                .setSystem(system)
+                .build());
+    }
 
     @Override
     public Discovery discover(String present) throws BackendRefusedException, BackendUnavailableException {
@@ -104,12 +110,15 @@ final class GnmiInspection implements Inspection, Systems {
 
     private InspectResponse ask(Purpose purpose, String configuration)
             throws BackendRefusedException, BackendUnavailableException {
-        return ask(InspectRequest.newBuilder().setPurpose(purpose).setConfiguration(configuration).build());
- }
+        return ask(InspectRequest.newBuilder()
+                .setPurpose(purpose)
+                .setConfiguration(configuration)
+                .build());
+    }
 
- private InspectResponse ask(InspectRequest question) throws BackendRefusedException, BackendUnavailableException {
- Purpose purpose = question.getPurpose();
- var request = GetRequest.newBuilder().addExtension(SetExtension.of(question));
+    private InspectResponse ask(InspectRequest question) throws BackendRefusedException, BackendUnavailableException {
+        Purpose purpose = question.getPurpose();
+        var request = GetRequest.newBuilder().addExtension(SetExtension.of(question));
         request.getPrefixBuilder().setTarget(target.value());
         try {
             var stub = gNMIGrpc.newBlockingStub(connection.channel());

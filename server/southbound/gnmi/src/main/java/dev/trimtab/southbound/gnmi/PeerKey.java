@@ -29,20 +29,27 @@ final class PeerKey implements ClientInterceptor {
         return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<B> listener, Metadata headers) {
-                super.start(new ForwardingClientCallListener.SimpleForwardingClientCallListener<>(listener) {
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        note(getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-                        super.onClose(status, trailers);
-                    }
-                }, headers);
+                super.start(
+                        new ForwardingClientCallListener.SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                note(getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
             }
         };
     }
 
     private void note(@Nullable SSLSession tls) {
         try {
-            fingerprint = tls == null ? "" : Hashing.sha256().hashBytes(tls.getPeerCertificates()[0].getPublicKey().getEncoded()).toString();
+            fingerprint = tls == null
+                    ? ""
+                    : Hashing.sha256()
+                            .hashBytes(
+                                    tls.getPeerCertificates()[0].getPublicKey().getEncoded())
+                            .toString();
         } catch (SSLPeerUnverifiedException _) {
             fingerprint = "";
         }

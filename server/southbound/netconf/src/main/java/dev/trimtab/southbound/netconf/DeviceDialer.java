@@ -22,7 +22,9 @@ record DeviceDialer(
         Supplier<SshDialer> ssh,
         CallHome callHome,
         ConnectionSettings settings,
-        CredentialSource source, Supplier<String> trustedKey, int replyBytesMax) {
+        CredentialSource source,
+        Supplier<String> trustedKey,
+        int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     NetconfSession open() throws IOException {
         NetconfSettings netconf = requireNonNull(settings.netconf());
@@ -32,7 +34,12 @@ record DeviceDialer(
                 var session = new NetconfSession(
                         settings.callsHome()
                                 ? callHome.open(settings, credentials())
-                                : ssh.get().open(SshAddress.of(address, settings), settings, credentials(), trustedKey.get()),
+                                : ssh.get()
+                                        .open(
+                                                SshAddress.of(address, settings),
+                                                settings,
+                                                credentials(),
+                                                trustedKey.get()),
                         netconf.offersBase11(),
                         settings.requestTimeout(),
                         replyBytesMax);

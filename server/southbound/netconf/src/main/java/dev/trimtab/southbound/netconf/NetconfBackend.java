@@ -57,10 +57,12 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
-    public String identity() throws BackendUnavailableException { return connection.require().session().identity(); }
+    public String identity() throws BackendUnavailableException {
+        return connection.require().session().identity();
+    }
 
- @Override
- public boolean arbitrates() {
+    @Override
+    public boolean arbitrates() {
         return false;
     }
 

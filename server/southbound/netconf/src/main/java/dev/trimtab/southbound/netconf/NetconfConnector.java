@@ -47,10 +47,13 @@ public final class NetconfConnector implements Connector, AutoCloseable {
     }
 
     @Override
-    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) { return connect(target, settings, () -> "", onSession); }
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+        return connect(target, settings, () -> "", onSession);
+    }
 
- @Override
- public Backend connect(TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
+    @Override
+    public Backend connect(
+            TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
         var last = new AtomicReference<@Nullable XmlData>();
         Supplier<XmlData> codec = () -> {
             models.apply(target).ifPresent(model -> last.set(codecs.asMap().computeIfAbsent(model, XmlData::new)));

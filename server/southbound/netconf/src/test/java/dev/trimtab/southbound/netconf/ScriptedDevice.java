@@ -51,7 +51,8 @@ final class ScriptedDevice {
                 new Transport(
                         new ByteArrayInputStream(replies.toString().getBytes(UTF_8)),
                         requests,
-                        new CompletableFuture<>(), ""),
+                        new CompletableFuture<>(),
+                        ""),
                 true,
                 Timeouts.AWAIT,
                 BYTES_MAX);

@@ -39,9 +39,11 @@ public final class BackendAlarms implements AlarmSource {
             "backend-drifted",
             "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
     /** Its qualifier is the name of a backend or of a system. */
- public static final AlarmType EXCHANGED = new AlarmType("backend-exchanged", "Check the tunnel's port, the address and the cabling. The backend is served again as soon as the right one answers.");
+    public static final AlarmType EXCHANGED = new AlarmType(
+            "backend-exchanged",
+            "Check the tunnel's port, the address and the cabling. The backend is served again as soon as the right one answers.");
 
- private static final AlarmType NOT_VERIFIED = new AlarmType(
+    private static final AlarmType NOT_VERIFIED = new AlarmType(
             "backend-not-verified", "Check that the server may read the backend, and that both have the same model.");
     private static final AlarmType NOT_SAVED = new AlarmType(
             "backend-not-saved",
@@ -113,7 +115,11 @@ public final class BackendAlarms implements AlarmSource {
         return List.of(
                 AlarmType.BACKEND_UNREACHABLE,
                 AlarmType.PROXY_DOWN,
-                AlarmType.BACKEND_REFUSED, EXCHANGED, DRIFTED, NOT_VERIFIED, NOT_SAVED,
+                AlarmType.BACKEND_REFUSED,
+                EXCHANGED,
+                DRIFTED,
+                NOT_VERIFIED,
+                NOT_SAVED,
                 BEHIND,
                 LEFT_BEHIND,
                 OF_ADAPTER);
@@ -285,8 +291,12 @@ public final class BackendAlarms implements AlarmSource {
                     }
                 }
                 case "held" -> {
-   if (state.text("cause").equals(Cause.ANOTHER.word())) { findings.raise(finding(EXCHANGED, Severity.CRITICAL, "gets no changes", error)); }
-   else if (!ofSystems.contains(Cause.ANOTHER.word())) { findings.raise(finding(DRIFTED, Severity.MAJOR, "gets no changes", error)); } }
+                    if (state.text("cause").equals(Cause.ANOTHER.word())) {
+                        findings.raise(finding(EXCHANGED, Severity.CRITICAL, "gets no changes", error));
+                    } else if (!ofSystems.contains(Cause.ANOTHER.word())) {
+                        findings.raise(finding(DRIFTED, Severity.MAJOR, "gets no changes", error));
+                    }
+                }
                 case "in-sync" -> {}
                 default -> {
                     pending(isConnected);
@@ -341,7 +351,11 @@ public final class BackendAlarms implements AlarmSource {
         private void pending(boolean isConnected) {
             add(
                     isConnected ? unknown.passing : unknown.lasting,
-                    name, AlarmType.BACKEND_REFUSED, EXCHANGED, DRIFTED, NOT_VERIFIED);
+                    name,
+                    AlarmType.BACKEND_REFUSED,
+                    EXCHANGED,
+                    DRIFTED,
+                    NOT_VERIFIED);
             if (isConnected) {
                 String applied = state.text("applied-revision");
                 findings.raise(new Finding(
@@ -358,7 +372,8 @@ public final class BackendAlarms implements AlarmSource {
 
         /** Gives its status, or the cause {@code another}. */
         private String check(DataNode system) {
-            String status = system.text("cause").equals(Cause.ANOTHER.word()) ? Cause.ANOTHER.word() : system.text("status");
+            String status =
+                    system.text("cause").equals(Cause.ANOTHER.word()) ? Cause.ANOTHER.word() : system.text("status");
             String id = system.text("name");
             String subject = title(id) + " of " + target;
             unknown.told.add(id);
@@ -367,8 +382,13 @@ public final class BackendAlarms implements AlarmSource {
                     raiseUnreachable(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case "refused" ->
                     findings.raise(ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system), system));
-                case "another" -> findings.raise(new Finding(EXCHANGED.at(Resource.of(target), id), Severity.CRITICAL, because("A system of " + target + " gets no changes", system.text("reason"))).mendedAt(page()));
- case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
+                case "another" ->
+                    findings.raise(new Finding(
+                                    EXCHANGED.at(Resource.of(target), id),
+                                    Severity.CRITICAL,
+                                    because("A system of " + target + " gets no changes", system.text("reason")))
+                            .mendedAt(page()));
+                case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
             }
             if (system.at("left-behind").exists()) {

@@ -117,8 +117,12 @@ public final class CallHome implements AutoCloseable {
     }
 
     /** The callers without a target, the newest call first. A second device with the key of a connected one is among them. */
- public synchronized List<Status> unknown() {
- return callers.reversed().entrySet().stream().flatMap(one -> one.getValue().unused(owners.containsKey(one.getKey()))).limit(unknownMax).toList(); }
+    public synchronized List<Status> unknown() {
+        return callers.reversed().entrySet().stream()
+                .flatMap(one -> one.getValue().unused(owners.containsKey(one.getKey())))
+                .limit(unknownMax)
+                .toList();
+    }
 
     /** The key of a device that has called, or does so within the connect timeout. */
     public HostKey hostKey(ConnectionSettings settings) throws IOException {

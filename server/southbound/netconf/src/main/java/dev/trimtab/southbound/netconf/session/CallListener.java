@@ -32,12 +32,12 @@ final class CallListener implements AutoCloseable {
             new AttributeRepository.AttributeKey<>();
 
     private static final AttributeRepository.AttributeKey<String> FAILURE = new AttributeRepository.AttributeKey<>();
- private static final Logger LOG = LoggerFactory.getLogger(CallListener.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CallListener.class);
 
- /** Port scans must not fill the log. */
- private final RateLimiter warnings = RateLimiter.create(0.2);
+    /** Port scans must not fill the log. */
+    private final RateLimiter warnings = RateLimiter.create(0.2);
 
- private final SshClient client = SshClients.create();
+    private final SshClient client = SshClients.create();
     private final Map<Session, Future<?>> handshakes = new ConcurrentHashMap<>();
     private final IoAcceptor acceptor;
 
@@ -59,16 +59,22 @@ final class CallListener implements AutoCloseable {
             }
 
             @Override
-            public void sessionException(Session session, Throwable failure) { session.setAttribute(FAILURE, String.valueOf(failure.getMessage())); }
+            public void sessionException(Session session, Throwable failure) {
+                session.setAttribute(FAILURE, String.valueOf(failure.getMessage()));
+            }
 
- @Override
- public void sessionClosed(Session session) {
-   if (endHandshake(session) && warnings.tryAcquire()) {
-     LOG.atWarn().addKeyValue("from", session.getRemoteAddress())
-        .addKeyValue("reason", Objects.requireNonNullElse(session.getAttribute(FAILURE), "the connection was closed, or timed out"))
-        .log("the SSH handshake of a caller has failed");
-   }
- }
+            @Override
+            public void sessionClosed(Session session) {
+                if (endHandshake(session) && warnings.tryAcquire()) {
+                    LOG.atWarn()
+                            .addKeyValue("from", session.getRemoteAddress())
+                            .addKeyValue(
+                                    "reason",
+                                    Objects.requireNonNullElse(
+                                            session.getAttribute(FAILURE), "the connection was closed, or timed out"))
+                            .log("the SSH handshake of a caller has failed");
+                }
+            }
         });
         CoreModuleProperties.SOCKET_BACKLOG.set(client, HANDSHAKES_MAX);
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, KEEPALIVE);
@@ -99,8 +105,10 @@ final class CallListener implements AutoCloseable {
     /** False if it had ended already, as at a renewal of the session's keys. */
     private boolean endHandshake(Session session) {
         Future<?> timeout = handshakes.remove(session);
-        if (timeout != null) { timeout.cancel(false); }
- return timeout != null;
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+        return timeout != null;
     }
 
     @Override

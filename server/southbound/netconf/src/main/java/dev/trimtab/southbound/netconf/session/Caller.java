@@ -33,29 +33,32 @@ final class Caller {
             CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES, Thread::startVirtualThread);
 
     private static final int WAITING_MAX = 8;
- private static final String KEEPALIVE = "keepalive@openssh.com";
+    private static final String KEEPALIVE = "keepalive@openssh.com";
 
- private final PublicKey key;
+    private final PublicKey key;
     /** The oldest first. */
- private final Deque<Call> waiting = new ConcurrentLinkedDeque<>();
+    private final Deque<Call> waiting = new ConcurrentLinkedDeque<>();
 
- /** The addresses that have called while the device answered from another one, or from the same. */
- private final Set<String> twins = ConcurrentHashMap.newKeySet();
+    /** The addresses that have called while the device answered from another one, or from the same. */
+    private final Set<String> twins = ConcurrentHashMap.newKeySet();
 
     private final Set<Transport> channels = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ClientSession loggedIn;
     private volatile @Nullable Call last;
- private String login = "";
- private String mark = "";
+    private String login = "";
+    private String mark = "";
 
- private record Call(ClientSession session, String address, Instant time) {}
+    private record Call(ClientSession session, String address, Instant time) {}
 
     Caller(PublicKey key) {
         this.key = key;
     }
 
     void called(ClientSession session) {
-        var call = new Call(session, ((InetSocketAddress) session.getRemoteAddress()).getAddress().getHostAddress(), Instant.now());
+        var call = new Call(
+                session,
+                ((InetSocketAddress) session.getRemoteAddress()).getAddress().getHostAddress(),
+                Instant.now());
         waiting.removeIf(one -> !one.session().isOpen());
         waiting.addLast(call);
         last = call;
@@ -70,8 +73,12 @@ final class Caller {
 
     /** The calls that are not logged in, the newest first. Without a target, a device is also listed while it is logged in or away. */
     Stream<CallHome.Status> unused(boolean hasTarget) {
-        List<Call> open = waiting.reversed().stream().filter(one -> one.session().isOpen()).toList();
-        Stream<Call> calls = hasTarget ? open.stream().filter(one -> twins.contains(one.address()) && isLoggedIn()) : open.isEmpty() ? Stream.ofNullable(last) : open.stream();
+        List<Call> open = waiting.reversed().stream()
+                .filter(one -> one.session().isOpen())
+                .toList();
+        Stream<Call> calls = hasTarget
+                ? open.stream().filter(one -> twins.contains(one.address()) && isLoggedIn())
+                : open.isEmpty() ? Stream.ofNullable(last) : open.stream();
         return calls.map(one -> new CallHome.Status(key(), one.address(), one.time(), isConnected()));
     }
 
@@ -96,7 +103,9 @@ final class Caller {
             return;
         }
         if (answers(loggedIn, settings.connectTimeout())) {
-            if (twins.size() > WAITING_MAX) { twins.clear(); }
+            if (twins.size() > WAITING_MAX) {
+                twins.clear();
+            }
             waiting.forEach(one -> twins.add(one.address()));
             return;
         }
@@ -167,7 +176,8 @@ final class Caller {
     }
 
     void hangUp() {
-        waiting.forEach(one -> close(one.session())); close(loggedIn);
+        waiting.forEach(one -> close(one.session()));
+        close(loggedIn);
     }
 
     private static boolean isOpen(@Nullable ClientSession session) {

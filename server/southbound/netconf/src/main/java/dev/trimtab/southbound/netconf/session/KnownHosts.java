@@ -17,7 +17,9 @@ record KnownHosts(List<PublicKey> keys) {
     static KnownHosts of(Credentials credentials, SshAddress address, String trustedKey) {
         KnownHosts own = of(credentials, entry -> entry.isHostMatch(parsable(address.name()), address.port()));
         return own.keys.isEmpty() && address.proxy() != null
-                ? new KnownHosts(ofAnyHost(credentials).keys.stream().filter(key -> KeyUtils.getFingerPrint(key).equals(trustedKey)).toList())
+                ? new KnownHosts(ofAnyHost(credentials).keys.stream()
+                        .filter(key -> KeyUtils.getFingerPrint(key).equals(trustedKey))
+                        .toList())
                 : own;
     }
 

@@ -79,9 +79,11 @@ public final class NetconfSession implements AutoCloseable {
     }
 
     /** See {@link Transport#identity}. */
- public String identity() { return transport.identity(); }
+    public String identity() {
+        return transport.identity();
+    }
 
- public boolean isBase11() {
+    public boolean isBase11() {
         return isBase11;
     }
 

@@ -33,7 +33,9 @@ final class PreambleSession extends ClientSessionImpl {
     /** Null until the version has arrived. */
     @Override
     protected @Nullable List<String> doReadIdentification(Buffer buffer, boolean isServer) throws Exception {
-        int version = ("\n" + new String(buffer.array(), buffer.rpos(), buffer.available(), StandardCharsets.ISO_8859_1)).indexOf("\nSSH-");
+        int version = ("\n"
+                        + new String(buffer.array(), buffer.rpos(), buffer.available(), StandardCharsets.ISO_8859_1))
+                .indexOf("\nSSH-");
         if (version < 0) {
             if (buffer.available() > PREAMBLE_BYTES_MAX) {
                 throw new IOException("it sends more than " + PREAMBLE_BYTES_MAX + " bytes without an SSH version");

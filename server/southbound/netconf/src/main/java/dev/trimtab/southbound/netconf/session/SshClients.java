@@ -49,7 +49,7 @@ final class SshClients {
                 .sorted(Comparator.comparing(exchange -> exchange.getName().startsWith(SLOW_KEY_EXCHANGE)))
                 .toList());
         client.setSessionFactory(new PreambleSession.Factory(client));
- client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
+        client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);
         CoreModuleProperties.NIO_WORKERS.set(client, 2);
         CoreModuleProperties.TCP_NODELAY.set(client, true);
@@ -113,6 +113,10 @@ final class SshClients {
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
         var _ = closed.thenRun(() -> Thread.startVirtualThread(() -> channel.close(false)));
-        return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed, KeyUtils.getFingerPrint(session.getServerKey()) + mark);
+        return new Transport(
+                channel.getInvertedOut(),
+                channel.getInvertedIn(),
+                closed,
+                KeyUtils.getFingerPrint(session.getServerKey()) + mark);
     }
 }

@@ -91,7 +91,8 @@ public final class SshDialer implements AutoCloseable {
      * @param trustedKey the fingerprint of the key that the device had last; empty for none
      * @throws dev.trimtab.connections.CredentialsException if a file is missing or wrong
      */
-    public Transport open(SshAddress address, ConnectionSettings settings, Credentials credentials, String trustedKey) throws IOException {
+    public Transport open(SshAddress address, ConnectionSettings settings, Credentials credentials, String trustedKey)
+            throws IOException {
         Duration timeout = settings.connectTimeout();
         NetconfSettings netconf = requireNonNull(settings.netconf());
         var contact = new Contact(KnownHosts.of(credentials, address, trustedKey), netconf.allowsSha1());

@@ -101,7 +101,8 @@ class CallHomeTest {
 
     @Test
     void callerIsListedAfterALongLineBeforeItsVersion() throws Exception {
-        HostKey key = call(BuiltinDHFactories.ecdhp256, "MSG-ID: DEVICE-CONN-INFO|HOST-KEY: ssh-rsa " + "A".repeat(700));
+        HostKey key =
+                call(BuiltinDHFactories.ecdhp256, "MSG-ID: DEVICE-CONN-INFO|HOST-KEY: ssh-rsa " + "A".repeat(700));
 
         assertThat(callHome.unknown()).extracting(CallHome.Status::key).containsExactly(key);
     }
@@ -110,7 +111,8 @@ class CallHomeTest {
         return call(keyExchange, "");
     }
 
-    /** A new device calls. It refuses every login. */ private HostKey call(BuiltinDHFactories keyExchange, String preamble) throws Exception {
+    /** A new device calls. It refuses every login. */
+    private HostKey call(BuiltinDHFactories keyExchange, String preamble) throws Exception {
         KeyPair key = KeyPairGenerator.getInstance("EC").generateKeyPair();
         SshServer device = parts.keep(SshServer.setUpDefaultServer());
         device.setHost(LOOPBACK.getHostAddress());
@@ -118,7 +120,7 @@ class CallHomeTest {
         device.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(keyExchange)));
         device.setPasswordAuthenticator((_, password, _) -> !passwords.add(password));
         CoreModuleProperties.SERVER_EXTRA_IDENTIFICATION_LINES.set(device, preamble);
- device.start();
+        device.start();
         parts.keep(device.getIoServiceFactory().createConnector(device.getSessionFactory()))
                 .connect(new InetSocketAddress(LOOPBACK, port), null, null);
         return callHome.hostKey(settings(KeyUtils.getFingerPrint(key.getPublic()), "standard"));
