@@ -292,7 +292,7 @@ public final class Hold {
                         && found.unfit().isEmpty()
                         && uses(Stream.concat(found.differences(), found.others().stream()))
                         && found.isConclusive());
-        boolean differs = event == Reason.MIGRATION && !mayBeAnother()
+        boolean differs = (event == Reason.MIGRATION && !mayBeAnother())
                 ? found.edits().stream().anyMatch(Edit.Delete.class::isInstance)
                 : differences > 0;
         if (reason == Reason.EXCHANGED) {
