@@ -163,9 +163,24 @@ public final class KubeClient implements AutoCloseable {
      * @param selector such as {@code a=b,c!=d}; empty for all objects
      */
     public List<ObjectNode> list(KubeKind kind, String namespace, String selector) throws BackendException {
+        return list(kind, namespace, options(selector));
+    }
+
+    /** The events about an object that have a reason, such as {@code FailedCreate}. Kubernetes keeps them for an hour. */
+    public List<ObjectNode> events(JsonNode object, String reason) throws BackendException {
+        var options = new ListOptions();
+        options.setFieldSelector(
+                "involvedObject.uid=" + object.at("/metadata/uid").asText() + ",reason=" + reason);
+        return list(
+                KubeKind.namespaced("v1", "Event"),
+                object.at("/metadata/namespace").asText(),
+                options);
+    }
+
+    private List<ObjectNode> list(KubeKind kind, String namespace, ListOptions options) throws BackendException {
         return call(
                         "listing " + kind.plural(),
-                        () -> across(kind, namespace).list(options(selector)).getItems())
+                        () -> across(kind, namespace).list(options).getItems())
                 .stream()
                 .map(this::json)
                 .toList();

@@ -41,6 +41,10 @@ record ChartRef(
         return !path.isEmpty();
     }
 
+    boolean hasSamePlace(ChartRef other) {
+        return repository.equals(other.repository) && path.equals(other.path) && tagPrefix.equals(other.tagPrefix);
+    }
+
     boolean isOci() {
         return repository.startsWith("oci://");
     }

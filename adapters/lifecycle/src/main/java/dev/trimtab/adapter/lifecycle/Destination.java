@@ -90,4 +90,9 @@ record Destination(
     boolean reinstalls(ReleaseSpec was, ReleaseSpec now) {
         return fleet != null && was.chart().isGit() != now.chart().isGit();
     }
+
+    /** Flux uninstalls a release first when the name in its {@code Chart.yaml} changes. Trimtab does not know that name of a chart in Git. */
+    boolean reinstallsIfRenamed(ReleaseSpec was, ReleaseSpec now) {
+        return repo != null && (was.chart().isGit() || now.chart().isGit());
+    }
 }

@@ -42,19 +42,33 @@ record HelmWorkloads(KubeClient client, ObjectNode secret, HelmRevision revision
 
     /** That of the worst workload; drift comes first, because it is repaired. */
     ReleaseStatus status(String version) throws BackendException {
-        List<ReleaseStatus> statuses = new ArrayList<>(List.of(new ReleaseStatus(Health.READY, version, "")));
+        List<Judged> all = new ArrayList<>(List.of(new Judged(new ReleaseStatus(Health.READY, version, ""), null)));
         for (Workload workload : revision.workloads()) {
-            statuses.add(workload.status(
-                    workload.read(client).orElse(null), HelmSecrets.label(secret, workload.rewriteLabel()), version));
+            all.add(judge(workload, version));
         }
-        List<Integer> replicas = statuses.stream()
-                .map(ReleaseStatus::replicas)
+        List<Integer> replicas = all.stream()
+                .map(one -> one.status().replicas())
                 .filter(Objects::nonNull)
                 .toList();
-        return Collections.max(
-                        statuses,
-                        Comparator.comparing((ReleaseStatus status) -> status.health() == Health.DRIFTED)
-                                .thenComparing(ReleaseStatus::health))
+        return Collections.max(all, Judged.WORST_LAST)
+                .status()
                 .withReplicas(replicas.size() == 1 ? replicas.getFirst() : null);
+    }
+
+    private record Judged(ReleaseStatus status, @Nullable PodFault fault) {
+        static final Comparator<Judged> WORST_LAST = Comparator.comparing(
+                        (Judged one) -> one.status().health() == Health.DRIFTED)
+                .thenComparing(one -> one.status().health())
+                .thenComparing(Judged::fault, Comparator.nullsFirst(PodFault.WORST_LAST));
+    }
+
+    /** Pods are read only for a workload that is not healthy. */
+    private Judged judge(Workload workload, String version) throws BackendException {
+        ObjectNode live = workload.read(client).orElse(null);
+        ReleaseStatus status = workload.status(live, HelmSecrets.label(secret, workload.rewriteLabel()), version);
+        PodFault fault = live == null || status.health() != Health.UNHEALTHY
+                ? null
+                : new WorkloadPods(client, workload, live).worstFault().orElse(null);
+        return new Judged(fault == null ? status : status.withMessage(status.message() + ": " + fault.text()), fault);
     }
 }

@@ -45,7 +45,8 @@ final class PlanDifference {
             } else if (!was.chart().name().equals(release.chart().name())) {
                 lines.add("replace " + name(release) + " by " + release.chart().name() + " " + release.version());
             } else if (!was.version().equals(release.version())) {
-                lines.add("upgrade " + name(release) + " from " + was.version() + " to " + release.version());
+                lines.add("upgrade " + name(release) + " from " + was.version() + " to " + release.version()
+                        + ifRenamed(after, was, release));
             } else if (!was.chart().equals(release.chart())
                     || (!was.equals(release)
                             && !was.values().masked().equals(release.values().masked()))) {
@@ -53,6 +54,10 @@ final class PlanDifference {
             }
         });
         return String.join("\n", lines);
+    }
+
+    private static String ifRenamed(@Nullable ClusterPlan plan, ReleaseSpec was, ReleaseSpec now) {
+        return plan != null && plan.destination().reinstallsIfRenamed(was, now) ? ". " + ReleaseEffects.IF_RENAMED : "";
     }
 
     private static String takeover(@Nullable ClusterPlan plan, ReleaseSpec release) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Names the releases that a change uninstalls, as {@link LedgerUpdate} will decide it, or gives another chart. For one change and one thread. */
 final class ReleaseEffects {
+    static final String IF_RENAMED =
+            "If the name in its Chart.yaml changes, Flux first uninstalls the release with the volume claims of its chart";
+
     private final Shared shared;
     private final Planner before;
     private final Planner after;
@@ -119,6 +122,10 @@ final class ReleaseEffects {
                                     was.chart().name(),
                                     ReleaseSpec.title(was.id()),
                                     now.chart().name());
+            found.add(new Effect(cluster, was.id(), Kind.REPLACE, text));
+        } else if (place.reinstallsIfRenamed(was, now) && !was.chart().hasSamePlace(now.chart())) {
+            String text = "takes the chart of the release " + ReleaseSpec.title(was.id()) + " from another place. "
+                    + IF_RENAMED;
             found.add(new Effect(cluster, was.id(), Kind.REPLACE, text));
         }
     }

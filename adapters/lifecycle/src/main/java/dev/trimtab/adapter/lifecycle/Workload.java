@@ -76,6 +76,13 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
                                 : live.at("/spec/replicas").asInt(1));
     }
 
+    /** How many pods it should have. */
+    int wanted(JsonNode live) {
+        return kind.kind().equals("DaemonSet")
+                ? live.at("/status/desiredNumberScheduled").asInt()
+                : live.at("/spec/replicas").asInt(1);
+    }
+
     private ReleaseStatus readiness(ObjectNode live, String what, String version) {
         JsonNode status = live.path("status");
         if (status.path("observedGeneration").asLong()
@@ -83,9 +90,7 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
             return new ReleaseStatus(Health.PROGRESSING, version, what + " has not been seen by its controller yet");
         }
         boolean isDaemonSet = kind.kind().equals("DaemonSet");
-        int wanted = isDaemonSet
-                ? status.path("desiredNumberScheduled").asInt()
-                : live.at("/spec/replicas").asInt(1);
+        int wanted = wanted(live);
         int updated = status.path(isDaemonSet ? "updatedNumberScheduled" : "updatedReplicas")
                 .asInt();
         int available = status.path(isDaemonSet ? "numberAvailable" : "availableReplicas")

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.connections.proxy.NoProxy;
@@ -14,6 +15,7 @@ import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.connections.proxy.ProxyException;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
 import dev.trimtab.fixtures.kubernetes.ExampleDeployment;
+import dev.trimtab.fixtures.kubernetes.PodFailure;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
 import dev.trimtab.testing.Needs;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +37,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The habits of other people's charts, with the real Helm and a real API server. Each test has a cluster and a namespace of one name. The
@@ -117,7 +123,7 @@ final class ChartsAsTheyAreTest {
                         pod.at("/metadata/name").asText()));
 
         try {
-            adapter.expectOn("hook", "health=unhealthy", "0 of 1 pods");
+            adapter.expectOn("hook", "health=unhealthy", "0 of 1 pods", "cannot pull the image none: not found");
             adapter.expect(
                     "/cluster[name=hook]/state/deployment[name=slow]",
                     "health=progressing",
@@ -228,6 +234,76 @@ final class ChartsAsTheyAreTest {
         kubernetes.breakImage("three");
         set.withObject("/spec/template/spec/containers/0").put("image", "three");
         awaitHealth(set, Health.UNHEALTHY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            MISSING_IMAGE | cannot pull the image missing-image: not found
+            CRASH_LOOP    | crashes: its container app ended with exit code 3
+            OUT_OF_MEMORY | has too little memory: its container app was OOMKilled at its limit of 64Mi
+            NO_NODE       | fits on no node: 0/1 nodes are available: 1 Insufficient memory.""")
+    void failingPodSaysWhy(PodFailure failure, String reason) throws IOException {
+        String name = failure.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        kubernetes.breakImage(name, failure);
+        ObjectNode deployment = workload("Deployment", name, name);
+
+        soon().untilAsserted(() ->
+                assertThat(fault(deployment)).startsWith("pod app-").endsWith(reason));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Deployment", "StatefulSet"})
+    void quotaThatRefusesAPodIsNamed(String kind) throws IOException {
+        String namespace = "quota-" + kind.toLowerCase(Locale.ROOT);
+        var quotas = KubeKind.namespaced("v1", "ResourceQuota");
+        ObjectNode quota = quotas.object(namespace, "small", Map.of());
+        quota.putObject("spec").putObject("hard").put("limits.memory", "1Mi");
+        kubernetes.addNamespace(namespace);
+        kubernetes.setStatus(quotas, kubernetes.apply(quotas, quota), (ObjectNode) JSON.readTree("""
+                {"hard": {"limits.memory": "1Mi"}, "used": {"limits.memory": "0"}}"""));
+        soon().until(() -> kubernetes.refusesPods(namespace));
+
+        ObjectNode workload = workload(kind, namespace, "large");
+
+        soon().untilAsserted(
+                        () -> assertThat(fault(workload)).startsWith("a pod cannot be created: exceeded quota: small"));
+    }
+
+    @Test
+    void podOfAStatefulSetStaysBrokenAfterARollbackUntilItIsDeleted() throws IOException {
+        ObjectNode set = workload("StatefulSet", "stuck", "good");
+        awaitHealth(set, Health.READY);
+        kubernetes.breakImage("typo");
+        workload("StatefulSet", "stuck", "typo");
+        soon().untilAsserted(() -> assertThat(fault(set)).isEqualTo("pod app-0 cannot pull the image typo: not found"));
+
+        workload("StatefulSet", "stuck", "good");
+
+        soon().untilAsserted(() -> assertThat(fault(set)).endsWith("run: kubectl -n stuck delete pod app-0"));
+        kubernetes.delete(KubeKind.namespaced("v1", "Pod"), "stuck", "app-0");
+        awaitHealth(set, Health.READY);
+    }
+
+    /** Applies a workload with one pod, and gives its manifest. */
+    private static ObjectNode workload(String kind, String namespace, String image) throws IOException {
+        var manifest = (ObjectNode) JSON.readTree("""
+{"apiVersion": "apps/v1", "kind": "%s", "metadata": {"name": "app", "namespace": "%s"},
+ "spec": {"selector": {"matchLabels": {"app": "app"}}, "template": {"metadata": {"labels": {"app": "app"}},
+  "spec": {"containers": [{"name": "app", "image": "%s", "resources": {"limits": {"memory": "64Mi"}}}]}}}}""".formatted(kind, namespace, image));
+        kubernetes.addNamespace(namespace);
+        kubernetes.apply(KubeKind.namespaced("apps/v1", kind), manifest);
+        return manifest;
+    }
+
+    private static String fault(ObjectNode manifest) throws BackendException {
+        Workload workload = Workload.of(manifest, "").orElseThrow();
+        return new WorkloadPods(
+                        kubernetes.client(),
+                        workload,
+                        workload.read(kubernetes.client()).orElseThrow())
+                .worstFault()
+                .map(PodFault::text)
+                .orElse("");
     }
 
     private static ObjectNode awaitHealth(ObjectNode manifest, Health wanted) {

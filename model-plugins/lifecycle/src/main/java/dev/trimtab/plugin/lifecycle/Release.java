@@ -24,9 +24,20 @@ public record Release(String name, JsonNode chart, String chartVersion, List<Jso
         return !chart.has("repository");
     }
 
-    /** At Fleet, the same chart from Git counts as another one: the release is installed anew. */
+    /** The same chart from another place counts as another one if the release may then be installed anew. */
     String chartOn(JsonNode cluster) {
-        return chartName() + (cluster.path("method").asText().equals("fleet") && isFromSource() ? " from Git" : "");
+        JsonNode source = chart.path("source");
+        return switch (isFromSource() ? cluster.path("method").asText() : "") {
+            case "fleet" -> chartName() + " from Git";
+            case "git" -> // at another place its Chart.yaml may have another name, and then Flux uninstalls first
+                "%s from %s (folder %s, tags %s*)"
+                        .formatted(
+                                chartName(),
+                                source.path("repository").asText(),
+                                source.path("chart-path").asText(),
+                                source.path("tag-prefix").asText());
+            default -> chartName();
+        };
     }
 
     public boolean upgradesCrds() {

@@ -1,0 +1,118 @@
+package dev.trimtab.adapter.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Why a pod is not ready. The text stays the same through each round of a crash loop or an image pull. It never quotes what a container has
+ * written, which may hold secrets.
+ */
+record PodFault(Cause cause, String text) {
+    static final Comparator<PodFault> WORST_LAST = Comparator.comparing(PodFault::cause);
+
+    private static final Set<String> PULL_ERRORS =
+            Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
+    private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing", "CrashLoopBackOff");
+
+    /** From the one that says least to the one that says most. */
+    enum Cause {
+        UNREADABLE,
+        STARTING,
+        NOT_READY,
+        EVICTED,
+        NO_NODE,
+        NOT_CREATED,
+        CANNOT_START,
+        CRASH,
+        MEMORY,
+        IMAGE
+    }
+
+    /** Empty for a pod that is ready, or is being deleted. */
+    static Optional<PodFault> of(JsonNode pod) {
+        if (pod.path("metadata").has("deletionTimestamp")
+                || condition(pod, "Ready", "True").isPresent()) {
+            return Optional.empty();
+        }
+        JsonNode status = pod.path("status");
+        PodFault fault = Stream.of("initContainerStatuses", "containerStatuses")
+                .flatMap(list -> status.path(list).valueStream())
+                .filter(container -> !container.path("ready").asBoolean())
+                .map(container -> ofContainer(container, pod.path("spec")))
+                .max(WORST_LAST)
+                .orElse(new PodFault(Cause.STARTING, "has not started"));
+        Optional<JsonNode> unscheduled = condition(pod, "PodScheduled", "False");
+        if (status.has("reason")) {
+            fault = new PodFault(Cause.EVICTED, "was stopped by its node: " + words(status));
+        } else if (unscheduled.isPresent()) {
+            String why = unscheduled.get().path("message").asText();
+            fault = new PodFault(
+                    Cause.NO_NODE, "fits on no node: " + why.replaceFirst("(?s)(?<=\\.) .*preemption:.*", ""));
+        }
+        return Optional.of(
+                new PodFault(fault.cause, "pod " + pod.at("/metadata/name").asText() + " " + fault.text));
+    }
+
+    private static PodFault ofContainer(JsonNode container, JsonNode spec) {
+        String name = container.path("name").asText();
+        JsonNode waiting = container.at("/state/waiting");
+        String reason = waiting.path("reason").asText();
+        if (PULL_ERRORS.contains(reason)) {
+            return new PodFault(
+                    Cause.IMAGE,
+                    "cannot pull the image " + container.path("image").asText()
+                            + waiting.path("message").asText().transform(PodFault::lastClause));
+        }
+        if (!STARTING.contains(reason)) {
+            return new PodFault(Cause.CANNOT_START, "cannot start its container " + name + ": " + words(waiting));
+        }
+        JsonNode end =
+                container.at(container.path("state").has("terminated") ? "/state/terminated" : "/lastState/terminated");
+        if (end.path("reason").asText().equals("OOMKilled")) {
+            return new PodFault(
+                    Cause.MEMORY,
+                    "has too little memory: its container " + name + " was OOMKilled" + limit(spec, name));
+        }
+        if (!end.isMissingNode()) {
+            return new PodFault(
+                    Cause.CRASH,
+                    "crashes: its container " + name + " ended with exit code "
+                            + end.path("exitCode").asInt());
+        }
+        return container.path("state").has("running")
+                ? new PodFault(Cause.NOT_READY, "runs, but its container " + name + " is not ready")
+                : new PodFault(Cause.STARTING, "has not started");
+    }
+
+    /** The runtime wraps a registry's answer, such as "not found", in several errors of its own. */
+    private static String lastClause(String message) {
+        int colon = message.lastIndexOf(": ");
+        return colon < 0 ? "" : message.substring(colon);
+    }
+
+    private static String limit(JsonNode spec, String container) {
+        return Stream.of("initContainers", "containers")
+                .flatMap(list -> spec.path(list).valueStream())
+                .filter(one -> one.path("name").asText().equals(container))
+                .map(one -> one.at("/resources/limits/memory"))
+                .filter(JsonNode::isTextual)
+                .map(memory -> " at its limit of " + memory.asText())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String words(JsonNode state) {
+        return state.path("reason").asText() + ": " + state.path("message").asText();
+    }
+
+    static Optional<JsonNode> condition(JsonNode object, String type, String status) {
+        return object.at("/status/conditions")
+                .valueStream()
+                .filter(one -> one.path("type").asText().equals(type)
+                        && one.path("status").asText().equals(status))
+                .findFirst();
+    }
+}
