@@ -138,16 +138,28 @@ value:
                         call: trimtab.undo
                         with: {transaction: '${ .output.transaction }'}
             - awaitRelease:
-                call: trimtab.require
-                with:
-                  target: '${ $settings.lifecycle }'
-                  path: '${ "/" + entry("cluster"; {name: $context.cluster}) + "/state" + $context.deployment }'
-                  condition: .health == "ready" or .health == "failed"
-                  within: '${ $settings.within }'
+                try:
+                  - awaitHealth:
+                      call: trimtab.require
+                      with:
+                        target: '${ $settings.lifecycle }'
+                        path: '${ "/" + entry("cluster"; {name: $context.cluster}) + "/state" + $context.deployment }'
+                        condition: .health == "ready" or .health == "failed"
+                        within: '${ $settings.within }'
+                catch:
+                  errors: {with: {status: 408}}
+                  do:
+                    - readReason: # it goes with the pod
+                        call: trimtab.get
+                        with: {target: '${ $settings.lifecycle }', path: '${ "/" + entry("cluster"; {name: $context.cluster}) + "/state" + $context.deployment }', content: state}
             - checkRelease:
-                if: .value.health == "failed"
+                if: .value.health != "ready"
                 raise:
-                  error: {type: 'https://trimtab.dev/problems/not-installed', status: 502, title: The chart cannot be installed, detail: '${ .value.message }'}
+                  error:
+                    type: https://trimtab.dev/problems/not-installed
+                    status: 502
+                    title: The chart cannot be installed
+                    detail: '${ .value.message // "it is not ready after \($settings.within)" }'
             - readProxy:
                 call: trimtab.get
                 with: {target: '${ $context.request.target }', path: '${ $context.site + "/proxy" }'}

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class HealthCheck {
     private static final int REASONS_MAX = 20;
-    private static final int REASON_CHARS_MAX = 300;
+    private static final int REASON_CHARS_MAX = 400;
     private static final int NAMES_MAX = 5;
 
     private final Policy policy;

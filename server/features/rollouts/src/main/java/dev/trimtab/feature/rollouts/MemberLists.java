@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class MemberLists {
     private static final List<String> LISTS =
-            List.of("waves", "failed", "skipped", "joined", "previous", "absent", "transactions", "undone");
+            List.of("waves", "failed", "skipped", "joined", "previous", "absent", "transactions", "undone", "unready");
     private static final String STORED = "Stored";
     private static final int CHARS_MAX = 2000;
     private static final int EXCERPT = 10;
@@ -33,11 +33,10 @@ final class MemberLists {
 
     /** Shortens the lists in an answer or a memo of a rollout. */
     void shorten(ObjectNode node, Rollout rollout, boolean isDryRun) {
-        if (rollout.kind() == null
-                && Rollout.JSON.valueToTree(rollout.waves()).toString().length() <= CLUSTER_CHARS_MAX) {
-            return;
-        }
-        for (String name : LISTS.stream().filter(node::has).toList()) {
+        boolean keepsNames = rollout.kind() == null
+                && Rollout.JSON.valueToTree(rollout.waves()).toString().length() <= CLUSTER_CHARS_MAX;
+        for (String name : (keepsNames ? List.of("unready") : LISTS)
+                .stream().filter(node::has).toList()) {
             JsonNode list = node.path(name);
             String text = list.toString();
             String hash = null;

@@ -151,12 +151,7 @@ public final class Progress {
             case COMPLETED ->
                 !isOfBundle() && rollout != null && rollout.problem() != null ? Status.ABORTED : Status.COMPLETED;
             case COMPENSATED ->
-                isOfBundle()
-                                || rollout == null
-                                || rollout.wave() == 0
-                                || instance.state().context().has(WENT_BACK)
-                        ? Status.ROLLED_BACK
-                        : Status.ABORTED;
+                rollout == null || rollout.wave() == 0 || hasGoneBack() ? Status.ROLLED_BACK : Status.ABORTED;
             case CANCELLED -> isFinished() ? Status.COMPLETED : Status.ABORTED;
         };
     }
@@ -175,14 +170,21 @@ public final class Progress {
                 .reduce((first, second) -> first + "; " + second);
     }
 
+    /** The workflow of bundles keeps no {@link #WENT_BACK}, so its last step tells whether somebody has skipped the wait. */
+    private boolean hasGoneBack() {
+        State state = instance.state();
+        return isOfBundle()
+                ? state.status() == State.Status.COMPENSATED
+                        && (state.steps().isEmpty() || state.steps().getLast().result() != State.Result.SKIPPED)
+                : state.context().has(WENT_BACK);
+    }
+
     /** Whether it has gone back after a step failed on the way. The instance keeps the problem of that step. */
     private boolean hasOvercomeFailure() {
         Set<String> done = new HashSet<>();
         for (State.Step step : instance.state().steps().reversed()) {
             if (step.result() == State.Result.FAILED) {
-                return done.contains(step.task())
-                        && !isCancelled()
-                        && instance.state().context().has(WENT_BACK);
+                return done.contains(step.task()) && !isCancelled() && hasGoneBack();
             }
             done.add(step.task());
         }
@@ -272,7 +274,11 @@ public final class Progress {
                 default -> Standing.UPDATING;
             };
         }
-        return instance.state().undoing() ? Standing.ROLLED_BACK : Standing.REPLACED;
+        if (!instance.state().undoing()) {
+            return Standing.REPLACED;
+        }
+        boolean isDown = live != null && !live.isReady() && !live.isAbsent() && status() == Status.FAILED;
+        return isDown ? Standing.UNHEALTHY : Standing.ROLLED_BACK;
     }
 
     private static Standing standing(Rollout.Skip skip) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param transactions those of the steps before it; none for a bundle
  * @param lastForward the last transaction before it began to go back; 0 until then
  * @param undone the transactions that it has taken back
+ * @param unready members that were not ready before they got the change
  */
 public record Rollout(
         String target,
@@ -57,13 +58,15 @@ public record Rollout(
         long transaction,
         List<Long> transactions,
         long lastForward,
-        List<Long> undone) {
+        List<Long> undone,
+        List<String> unready) {
     static final ObjectMapper JSON = StateFormat.mapper();
 
     public Rollout { // an instance of release 0.4.0 has none of these
         absent = Objects.requireNonNullElse(absent, List.of());
         transactions = Objects.requireNonNullElse(transactions, List.of());
         undone = Objects.requireNonNullElse(undone, List.of());
+        unready = Objects.requireNonNullElse(unready, List.of());
     }
 
     /** What is rolled out, if it is no bundle. */
@@ -134,6 +137,7 @@ public record Rollout(
                 0,
                 List.of(),
                 0,
+                List.of(),
                 List.of());
     }
 
@@ -161,7 +165,8 @@ public record Rollout(
                 0,
                 transactions,
                 0,
-                undone);
+                undone,
+                unready);
     }
 
     /** All its transactions, the oldest first. */

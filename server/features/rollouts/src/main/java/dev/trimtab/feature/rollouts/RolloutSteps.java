@@ -122,6 +122,13 @@ public final class RolloutSteps {
                 "absent",
                 Rollout.JSON.valueToTree(names(Stream.concat(subject.members(rollout.absent()), started.stream())
                         .filter(Member::isAbsent))));
+        List<String> unready = names(started.stream().filter(member -> !member.isReady()));
+        if (!unready.isEmpty()) {
+            answer.set(
+                    "unready",
+                    Rollout.JSON.valueToTree(Stream.concat(rollout.unready().stream(), unready.stream())
+                            .toList()));
+        }
         return subject.start(
                 started, "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names), answer);
     }
@@ -417,6 +424,7 @@ public final class RolloutSteps {
                     502,
                     "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
         }
+        requireReadyAgain(updated);
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
@@ -433,6 +441,23 @@ public final class RolloutSteps {
                 late.isEmpty()
                         ? answer.path("note").asText("")
                         : "not ready after going back: " + HealthCheck.names(late));
+    }
+
+    /** A member that worked before the change has to work after the rollback. A target that keeps somebody's newer values has had none. */
+    private void requireReadyAgain(List<Member> updated) throws ProblemException {
+        Set<String> unready = Set.copyOf(rollout.unready());
+        List<Member> down = updated.stream()
+                .filter(member -> !member.isReady() && !member.isAbsent() && !unready.contains(member.name()))
+                .filter(member -> rollout.kind() == null || member.hold() == null)
+                .toList();
+        if (!down.isEmpty()) {
+            Member first = down.getFirst();
+            throw new ProblemException(Problem.standard(
+                    "communication",
+                    502,
+                    HealthCheck.names(names(down.stream())) + " worked before, and not after the rollback. "
+                            + first.name() + ": " + (first.reason().isEmpty() ? first.health() : first.reason())));
+        }
     }
 
     private HealthCheck check(Set<String> fresh) {
