@@ -37,7 +37,7 @@ serve() {
     "$trimtab" get -t acme '/traffic-class[traffic-class-id=video]/description'
     "$trimtab" get -t system /system/backups
     kill "$server"
-    wait "$server" || echo "ended with $?"
+    wait "$server" && echo 'ended with 0'
 }
 
 # The output $1 must have each of the texts $2...
@@ -70,7 +70,7 @@ check_image() {
     output=$("${sandbox[@]}" TRIMTAB_JAVA_OPTIONS=-XX:AOTMode=on TRIMTAB_DATA_KEY=/tmp/secrets/data.key TRIMTAB_BACKUP_FOLDER=backups \
         TRIMTAB_TLS_CERTIFICATE=/tmp/secrets/server/tls.crt TRIMTAB_TLS_KEY=/tmp/secrets/server/tls.key AUTHORITIES=/tmp/secrets/server/ca.crt \
         bash -c "$(declare -f serve)"'; serve "$@"' - https://localhost:8080 trimtab "${entry[@]}")
-    expect "$output" größer /var/lib/trimtab/backups/trimtab- 'ended with 143'
+    expect "$output" größer /var/lib/trimtab/backups/trimtab- 'ended with 0'
     echo 'the image works'
 }
 
@@ -95,7 +95,7 @@ check_deb() {
     fi
     output=$("${sandbox[@]}" bash -c "$setup"' && exec "$@"' - \
         bash -c "$(declare -f serve)"'; serve "$@"' - http://127.0.0.1:8080 "${start[0]}" "${start[@]}")
-    expect "$output" größer /var/backups/trimtab/trimtab- "ended with $(sed -n 's/^SuccessExitStatus=//p' "$unit")"
+    expect "$output" größer /var/backups/trimtab/trimtab- 'ended with 0'
     echo 'the Debian package works'
 }
 

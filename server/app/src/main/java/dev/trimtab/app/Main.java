@@ -81,6 +81,7 @@ public final class Main {
         Server server = Server.start(config, Main::say);
         Runtime.getRuntime()
                 .addShutdownHook(Thread.ofPlatform().name("trimtab-stop").unstarted(server::close));
+        Sigterm.exitWithZero();
         var _ = server.failure().thenAccept(reason -> Breakdown.end("the store has stopped", reason));
         FirstAccounts.warning().ifPresent(Main::say);
         String rest = (config.tls().isPresent() ? "https://" : "http://")

@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.oidc.TestProvider;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,25 @@ class ClusterForwardingTest {
                 "/api/v1/users",
                 "{'name': 'olga', 'password': '" + RunningServer.PASSWORD + "', 'groups': ['administrator']}");
         return cluster;
+    }
+
+    @Test
+    void leaderThatStopsStaysUntilAnotherMemberServes() throws Exception {
+        try (var cluster = new TestCluster(folder).create(3, Map.of());
+                var client = TestCluster.client(cluster.certificate(), cluster.certificate())) {
+            cluster.lead(1);
+            long term = cluster.describe(1).term();
+            BiPredicate<Integer, NodeCommand> says =
+                    (node, command) -> client.send(cluster.address(node), command, Boolean.class, TestCluster.PATIENCE);
+            await().atMost(TestCluster.PATIENCE).until(() -> says.test(2, new NodeCommand.Connect()));
+            assertThat(cluster.describe(1).term()).isEqualTo(term);
+
+            cluster.stop(1);
+
+            assertThat(List.of(2, 3))
+                    .filteredOn(node -> says.test(node, new NodeCommand.Serves()))
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.trimtab.cluster;
 
+import java.net.http.HttpTimeoutException;
+import java.util.concurrent.TimeoutException;
+
 /** Why a command to a node did not succeed, in one sentence for the operator. */
 public final class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -23,6 +26,11 @@ public final class ClusterException extends RuntimeException {
     /** Whether a command that changes something was sent, and has no answer. */
     boolean mayHaveRun() {
         return mayHaveRun;
+    }
+
+    /** Whether the node may be there, and only slow. */
+    boolean isTimeout() {
+        return getCause() instanceof HttpTimeoutException || getCause() instanceof TimeoutException;
     }
 
     /** Whether no connection could be made, so that nothing was sent. */

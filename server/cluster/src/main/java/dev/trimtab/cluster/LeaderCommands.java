@@ -14,6 +14,7 @@ import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderCommands {
     private static final Logger log = LoggerFactory.getLogger(LeaderCommands.class);
     private static final int MEMBERS_MAX = 7;
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
 
     private final LocalNode node;
     private final NodeServices services;
@@ -239,6 +241,7 @@ final class LeaderCommands {
         if (to.name().equals(member.name())) {
             return NodeCommand.Done.saying(to.name() + " leads already");
         }
+        prepare(to);
         services.resign(() -> {
             try {
                 member.transferLeadership(
@@ -249,6 +252,16 @@ final class LeaderCommands {
             attempt.done("cluster transfer-leader " + to.name());
         });
         return NodeCommand.Done.saying(to.name() + " leads");
+    }
+
+    /** A follower has no connections. On a busy machine their handshakes outlast an election, so they are made while writes go on. */
+    private void prepare(ClusterStatus.Node successor) {
+        try {
+            var _ = client.send(
+                    NodeAddress.parse(successor.address()), new NodeCommand.Connect(), Boolean.class, CONNECT_MAX);
+        } catch (ClusterException e) { // an earlier release does not know the command
+            log.atDebug().addKeyValue("reason", e.getMessage()).log("the successor has not connected beforehand");
+        }
     }
 
     private NodeCommand.Done resetPassword(MemberStore leading, String user, Attempt attempt) {

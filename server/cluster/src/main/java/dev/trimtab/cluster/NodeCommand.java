@@ -15,6 +15,8 @@ import java.util.List;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = NodeCommand.Describe.class, name = "describe"),
     @JsonSubTypes.Type(value = NodeCommand.Status.class, name = "status"),
+    @JsonSubTypes.Type(value = NodeCommand.Connect.class, name = "connect"),
+    @JsonSubTypes.Type(value = NodeCommand.Serves.class, name = "serves"),
     @JsonSubTypes.Type(value = NodeCommand.Init.class, name = "init"),
     @JsonSubTypes.Type(value = NodeCommand.Join.class, name = "join"),
     @JsonSubTypes.Type(value = NodeCommand.Recover.class, name = "recover"),
@@ -33,6 +35,12 @@ public sealed interface NodeCommand {
 
     /** Answered with the {@link dev.trimtab.cluster.status.ClusterStatus}, with or without a leader. */
     record Status() implements NodeCommand {}
+
+    /** Has the member connect to all others, since it is about to stand for election. Answered with whether all have answered. */
+    record Connect() implements NodeCommand {}
+
+    /** Answered with whether this node leads, and its services run. It waits a moment for that. */
+    record Serves() implements NodeCommand {}
 
     /** Creates a cluster with this node as its first member. */
     record Init(boolean ifMissing) implements NodeCommand {}

@@ -20,12 +20,10 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers the {@link NodeCommand}s that arrive at this node's cluster port, where TLS has authenticated the sender. Thread-safe. */
 public final class NodeCommands extends Handler.Abstract {
-    private static final Logger log = LoggerFactory.getLogger(NodeCommands.class);
+
     private static final int BODY_BYTES_MAX = 64 << 10;
     /** Three times as long as a leader waits for the answer to a chunk of a snapshot. */
     private static final Duration TRANSFER_STALLED = Duration.ofSeconds(15);
@@ -83,13 +81,9 @@ public final class NodeCommands extends Handler.Abstract {
 
     /** Hands over before the node stops, if it leads and another member can. The cluster then needs no election timeout. */
     public void handOver() {
-        try {
-            if (routing.current() instanceof Routing.Local) {
-                LeaderCommands.findSuccessor(view.status()).ifPresent(to -> leader.handOver(to, "it stops"));
-            }
-        } catch (ClusterException e) {
-            log.atWarn().addKeyValue("reason", e.getMessage()).log("the leader stops without a successor");
-        }
+        node.member()
+                .filter(member -> member.termLed().isPresent())
+                .ifPresent(member -> new OrderlyStop(member, routing, client, leader).handOver(view.status()));
     }
 
     @Override
@@ -125,6 +119,10 @@ public final class NodeCommands extends Handler.Abstract {
         return switch (command) {
             case NodeCommand.Describe _ -> view.self();
             case NodeCommand.Status _ -> view.status();
+            case NodeCommand.Connect _ ->
+                node.member().filter(NodeCommands::connect).isPresent();
+            case NodeCommand.Serves _ ->
+                routing.await(System.nanoTime() + POLL.toNanos(), true) instanceof Routing.Local;
             case NodeCommand.Init(boolean ifMissing) ->
                 audit.run(caller, command, attempt -> joining.init(ifMissing, attempt));
             case NodeCommand.Join(String through) -> audit.run(caller, command, attempt -> join(through, attempt));
@@ -134,6 +132,13 @@ public final class NodeCommands extends Handler.Abstract {
             case NodeCommand.ReadAudit(var place) -> place.read(auditFolder);
             case NodeCommand.ForLeader forLeader -> atLeader(forLeader, caller, isRelayed);
         };
+    }
+
+    private static boolean connect(RaftMember member) {
+        List<RaftMember.Peer> others = member.peers().stream()
+                .filter(peer -> !peer.name().equals(member.name()))
+                .toList();
+        return !NodeClient.askAll(others, member::connect).contains(false);
     }
 
     private NodeCommand.Done join(String through, CommandAudit.Attempt attempt) throws IOException {

@@ -25,6 +25,9 @@ final class ClusterBench {
     private static final int ENTRIES = 100_000;
     private static final int CLIENTS = 64;
     private static final int KILLS = 9;
+    private static final int ROLLING_RESTARTS = 3;
+    private static final Duration BETWEEN_SETS = Duration.ofMillis(20);
+    private static final double RESTART_RATIO_MAX = 0.5;
     /** The same for the single node and the cluster, since the feed of changes is on the heap. */
     private static final int SETS_BEFORE_HEAP = 20_000;
 
@@ -54,8 +57,10 @@ final class ClusterBench {
             if (isAsked.test("cluster.set.")) {
                 Etcd.start(folder.resolve("etcd-cluster"), NODES).ifPresent(etcd -> compare(cluster, etcd, show));
             }
-            if (isAsked.test("cluster.fail-over")) {
-                show.accept(failOver(cluster));
+            if (isAsked.test("cluster.fail-over") || isAsked.test("cluster.rolling-restart")) {
+                Row kills = failOver(cluster);
+                show.accept(kills);
+                show.accept(rollingRestart(cluster, kills.value()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -170,6 +175,49 @@ final class ClusterBench {
                 KILLS + " kills of the leader",
                 Sample.ofOneByOne(nanos),
                 folder.resolve("etcd-kills"));
+    }
+
+    /** The slowest Set of a client that retries at a node that stays, while each node stops and starts in turn. A Set that never succeeds ends the bench. */
+    private static Row rollingRestart(LocalCluster cluster, double secondsAfterKill) {
+        long[] nanos = new long[ROLLING_RESTARTS];
+        for (int round = 0; round < ROLLING_RESTARTS; round++) {
+            for (int node : cluster.nodes()) {
+                nanos[round] = Math.max(nanos[round], longestSetDuringRestart(cluster, node));
+            }
+        }
+        Sample longest = Sample.ofOneByOne(nanos);
+        double seconds = longest.p50().toMillis() / 1e3;
+        double ratio = seconds / secondsAfterKill;
+        return new Row(
+                "cluster.rolling-restart",
+                "longest pause; no Set fails",
+                seconds,
+                "s",
+                longest,
+                "after a kill",
+                ratio,
+                "at most " + RESTART_RATIO_MAX,
+                ratio <= RESTART_RATIO_MAX);
+    }
+
+    private static long longestSetDuringRestart(LocalCluster cluster, int node) {
+        try (var client = new Client(cluster.process(node % NODES + 1))) {
+            setWithRetries(client, "before the restart of " + node);
+            var restart = CompletableFuture.runAsync(() -> {
+                cluster.process(node).close();
+                cluster.start(node);
+                cluster.awaitReady();
+            });
+            long longest = 0;
+            while (!restart.isDone()) {
+                long began = System.nanoTime();
+                setWithRetries(client, "at " + began);
+                longest = Math.max(longest, System.nanoTime() - began);
+                LockSupport.parkNanos(BETWEEN_SETS.toNanos());
+            }
+            restart.join();
+            return longest;
+        }
     }
 
     /** Compares the median of these failover times with etcd's. */

@@ -71,7 +71,7 @@ class ClusterInstallTest {
         }
         Files.move(machine(1).resolve("cluster-ca.pem"), folder.resolve("cluster-ca.pem"));
         single.destroy();
-        single.onExit().join();
+        assertThat(single.onExit().join().exitValue()).isZero();
         NODES.forEach(node -> start(node, blocks.get(1).replace("node-1", "node-" + node), "node.log"));
         await().atMost(PATIENCE)
                 .until(() -> Files.readString(machine(1).resolve("node.log")).contains("REST at"));
@@ -89,6 +89,20 @@ class ClusterInstallTest {
         run(blocks.get(4) + blocks.get(5));
         assertThat(List.of("renewed", "round-1", "round-2", "round-3"))
                 .allMatch(made -> Files.exists(machine(1).resolve(made).resolve(fileOf(3))));
+        stopInOrder();
+    }
+
+    /** All get SIGTERM, one after the other, so one of them stops as the leader. */
+    private void stopInOrder() throws IOException {
+        for (int node : NODES) {
+            Path log = machine(node).resolve("node.log");
+            int before = Files.readString(log).length();
+            Process server = servers.get(node);
+            server.destroy();
+
+            assertThat(server.onExit().join().exitValue()).isZero();
+            assertThat(Files.readString(log).substring(before)).doesNotContain("\tat ");
+        }
     }
 
     private int statusOfLogin(int node, String password) throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.ForwardedRequestCustomizer;
@@ -26,6 +27,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
@@ -44,6 +46,10 @@ public final class RestFront implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RestFront.class);
 
+    /** As long as gRPC's calls get. */
+    private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
+
+    private final GracefulHandler requests = new GracefulHandler();
     private final RestSettings settings;
     private final Routing routing;
     private final Handler commands;
@@ -71,7 +77,8 @@ public final class RestFront implements AutoCloseable {
         server.addConnector(clients);
         server.addConnector(nodes);
         server.setErrorHandler(new JettyProblems());
-        server.setHandler(new Handler.Sequence(proxy, commands) {
+        server.setHandler(requests);
+        requests.setHandler(new Handler.Sequence(proxy, commands) {
             @Override
             public boolean handle(Request request, Response response, Callback callback) throws Exception {
                 return route(request, response, callback);
@@ -202,8 +209,18 @@ public final class RestFront implements AutoCloseable {
         return clients.getLocalPort();
     }
 
+    /** Takes no more requests, and lets those that run end. Cut off, a write would have an unknown outcome. */
+    private void drain() {
+        var _ = clients.shutdown();
+        requests.shutdown()
+                .copy()
+                .completeOnTimeout(null, DRAIN_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     @Override
     public void close() {
+        drain();
         certificate.ifPresent(HttpsCertificate::close);
         try {
             server.stop();

@@ -159,6 +159,11 @@ public final class RaftMember implements AutoCloseable {
         }
     }
 
+    /** Opens Raft's connection to another member; returns whether that has answered. */
+    public boolean connect(Peer other) {
+        return connections.open(RaftPeerId.valueOf(other.name()));
+    }
+
     public long term() {
         return info.getCurrentTerm();
     }
@@ -338,7 +343,7 @@ public final class RaftMember implements AutoCloseable {
                         STEP_DOWN_TIMEOUT);
             }
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("this node could not step down");
+            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("this node could not step down");
         }
     }
 

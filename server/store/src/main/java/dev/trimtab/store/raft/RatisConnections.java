@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -66,6 +69,27 @@ final class RatisConnections {
                     Duration.ofMillis(follower.getLastRpcElapsedTimeMs()));
         }
         return silences;
+    }
+
+    /** Replaces the connection to a member by a live one. It sends a pre-vote for term 0, which changes nothing. Thread-safe. */
+    boolean open(RaftPeerId peer) {
+        var header = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(division.getId().toByteString())
+                .setReplyId(peer.toByteString())
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(division.getMemberId().getGroupId().toByteString()));
+        drop(peer);
+        try {
+            var _ = division.getRaftServer()
+                    .getServerRpc()
+                    .requestVote(RequestVoteRequestProto.newBuilder()
+                            .setServerRequest(header)
+                            .setPreVote(true)
+                            .build());
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** May take some seconds for each connection that is dropped. */
