@@ -28,4 +28,14 @@
   {{- if and (gt (int .spec.replicas) (int $.Values.nodes)) (not $.Values.cluster.membersRemoved) (not (include "trimtab.isCreating" $)) -}}
     {{- fail "fewer nodes can lose the quorum; take them out with 'trimtab cluster remove' first, then set cluster.membersRemoved=true" -}}
   {{- end -}}
+  {{- /* A StatefulSet replaces its old pods last, and their rule keeps the new ones off their machines. A node that is ready alone is the only member. */ -}}
+  {{- $members := ternary 1 (int .spec.replicas) (eq (dig "status" "readyReplicas" 0 . | int) 1) -}}
+  {{- $required := "requiredDuringSchedulingIgnoredDuringExecution" -}}
+  {{- $wanted := include "trimtab.affinity" $ | fromYaml | dig "podAntiAffinity" $required list -}}
+  {{- $removed := ternary ",cluster.membersRemoved=true" "" (lt $members (int .spec.replicas)) -}}
+  {{- range dig "affinity" "podAntiAffinity" $required list .spec.template.spec -}}
+    {{- if and (gt (int $.Values.nodes) $members) (not (has . $wanted)) (not (include "trimtab.isCreating" $)) -}}
+      {{- fail (printf "the running pods' anti-affinity would keep new nodes out; first upgrade with nodes=%d%s and the new affinity, then with nodes=%d" $members $removed (int $.Values.nodes)) -}}
+    {{- end -}}
+  {{- end -}}
 {{- end -}}

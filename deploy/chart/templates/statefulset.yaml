@@ -82,6 +82,11 @@ spec:
             {{- if .Values.metrics.enabled }}
             - {name: metrics, containerPort: 9464}
             {{- end }}
+          # The Service still sends new connections for a moment after the pod is deleted. The image has no program sleep.
+          lifecycle:
+            preStop:
+              exec:
+                command: [bash, -c, 'read -rt 5 <> <(:) || true']
           startupProbe:
             httpGet: {path: /api/v1/live, port: rest, scheme: HTTPS}
             periodSeconds: 2
