@@ -24,6 +24,7 @@ done
     stub portal/test/browser.sh '[ -z "${BROKEN_PAGE:-}" ] || { echo "no such button"; exit 1; }'
     stub mvnw '[[ $* != *-Pformat* ]] || exit "${FORMAT:-0}"'
     stub bin/git 'echo "${COMMIT:-0}"'
+    stub test/kubernetes/check.sh 'echo "${NODE_SAYS:-skipped: no cgroups}"; exit 77'
     echo 'launch() { echo "trimtab $*" >>"$home/calls"; }; has_cache() { true; }' >>distribution/caches.sh
     echo 'name=trimtab; stage_programs() { true; }; pack() { true; }' >distribution/package.sh
     echo 'progress_seconds=${PROGRESS_SECONDS:-$progress_seconds}' >>distribution/progress.sh
@@ -158,6 +159,9 @@ called 1 '^test/tools/install.sh .*keycloak'
 expect 0 ' 0 failed' ./trimtab test --thorough portal install clone removal
 called 1 '^test/install/without-loops.sh'
 [ -z "$(comm -23 <(grep -vE 'install.sh|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
+expect 0 ' 0 failed, 3 skipped' CI=1 ./trimtab test --thorough pods pods-upgrade
+printed 'kubernetes-chart: no cgroups'
+expect 1 ' 1 failed' CI=1 NODE_SAYS=broken ./trimtab test kubernetes-upgrade
 expect 1 ' 1 failed' ./trimtab test --thorough engine
 printed 'there is no such test'
 

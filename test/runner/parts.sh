@@ -23,6 +23,8 @@ define_part compatibility 'data and interfaces of earlier releases'
 define_part bench 'the workloads of the bench'
 define_part portal 'the portal in a browser, with Keycloak, and the linters' keycloak
 define_part install 'the manual, the demos, the packages and the example adapter'
+define_part pods 'the chart, rollouts and slices on a real Kubernetes node' kubernetes-node
+define_part pods-upgrade 'the upgrade from the newest release on that node' kubernetes-node
 define_part clone 'the installation from a fresh clone'
 define_part removal 'the build and the start without a feature'
 for seed in {1..10}; do
@@ -42,6 +44,13 @@ part_of() {
     esac
 }
 
+# One after the other, because each packages first.
+check_pods() {
+    local status=0
+    run_check kubernetes-chart || status=1
+    run_check kubernetes-lifecycle && return "$status"
+}
+
 run_part() {
     local part=$1 module patterns=()
     case $part in
@@ -53,6 +62,8 @@ run_part() {
         cluster-*) enqueue test_with_option "-Dtrimtab.faults.seed=${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;
         portal) enqueue_checks browser-pages browser-journeys portal "${java_lint_checks[@]}" "${lint_checks[@]}" ;;
         install) enqueue check_packages; enqueue_checks demo ansible-sanity "${product_checks[@]}" ;;
+        pods) enqueue check_pods ;;
+        pods-upgrade) enqueue_checks kubernetes-upgrade ;;
         clone) enqueue_checks clone ;;
         removal) enqueue_checks without-loops ;;
     esac
@@ -62,7 +73,7 @@ run_part() {
     run_queue
     case $part in
         install) run_check example-adapter ;;
-        portal | clone | removal) ;;
+        portal | pods* | clone | removal) ;;
         *) require_tests "$part" ;;
     esac
 }

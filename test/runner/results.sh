@@ -27,9 +27,9 @@ report_failure() {
         "$1" "$(tail -n 60 "$2" | cut -c 1-300 | sed 's/^/    /')" "$2" "$repeat" "$3"
 }
 
-# Runs the command $2... as the check with the name $1.
+# Runs the command $2... as the check with the name $1. It is skipped if it ends with 77 after the line "skipped: REASON".
 check() {
-    local name=$1 files begun=$SECONDS status=0
+    local name=$1 files reason begun=$SECONDS status=0
     files=$(files_of "$name")
     echo "$name" >"$files.running"
     timed "$name" "${@:2}" </dev/null >"$files.log" 2>&1 || status=$?
@@ -37,6 +37,9 @@ check() {
     if [ "$status" -eq 0 ]; then
         printf 'passed\t%s\n' "$name" >"$files.tsv"
         report ok "$name" $((SECONDS - begun))
+    elif [ "$status" -eq 77 ] && reason=$(tail -n 1 "$files.log") && [[ $reason == "skipped: "* ]]; then
+        printf 'skipped\t%s\t%s\n' "$name" "${reason#skipped: }" >"$files.tsv"
+        report skipped "$name" $((SECONDS - begun)) "${reason#skipped: }"
     else
         printf 'failed\t%s\n' "$name" >"$files.tsv"
         report_failure "$name" "$files.log" "$name"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [ansible-test] [flit] [mcp]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [ansible-test] [flit] [mcp]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -30,6 +30,8 @@ LEMMING=0.7.0      # a gNMI device
 HELM=4.2.0         # also goes into the image
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
 WITH_KUBERNETES="etcd=3.4.16 kubernetes-helm=$HELM crane=0.21.6 flux=2.8.8"
+RUNC=1.4.1         # with it, the rest of a node that runs pods; containerd and the CNI plugins are Debian's:
+WITH_RUNC="kubernetes-client=$KUBERNETES coredns=1.8.4"
 NETBOX=4.7.3
 MONGODB=8.3.7      # the database of Open5GS
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
@@ -309,6 +311,17 @@ unpack() {
     done
 }
 
+# What test/kubernetes/node.sh needs beside the programs of "kubernetes".
+install_kubernetes-node() {
+    local folder=$tools/kubernetes-node
+    install kubernetes && unpack kubernetes-node containerd containernetworking-plugins iptables iproute2 busybox-static || return 1
+    # shellcheck disable=SC2086 # a list
+    logged micromamba create -y -p "$folder/conda" -c conda-forge "runc=$RUNC" $WITH_RUNC ||
+        { cannot kubernetes-node "micromamba did not install it, see $log"; return 1; }
+    ln -sfn ../kubernetes-node/usr/bin/containerd "$tools/bin/containerd"
+    runs kubernetes-node "$tools/bin/containerd" --version
+}
+
 # With it come iPXE and GRUB, for the management server's playbook.
 install_cloud-init() {
     unpack cloud-init cloud-init ipxe grub-common grub-efi-amd64-bin || return 1
@@ -474,6 +487,7 @@ version_of() {
         schemathesis) echo $SCHEMATHESIS ;;
         keycloak) echo $KEYCLOAK ;;
         kubernetes) echo $KUBERNETES ;;
+        kubernetes-node) echo $RUNC ;;
         config-repo) echo $OPENTOFU ;;
         lemming) echo $LEMMING ;;
         netbox) echo $NETBOX ;;
@@ -493,7 +507,7 @@ version_of() {
     esac
 }
 
-program_of() { case $1 in pygnmi | flit) echo python ;; kubernetes) echo kube-apiserver ;; config-repo) echo tofu ;; *) echo "$1" ;; esac; }
+program_of() { case $1 in pygnmi | flit) echo python ;; kubernetes) echo kube-apiserver ;; kubernetes-node) echo containerd ;; config-repo) echo tofu ;; *) echo "$1" ;; esac; }
 
 # The stamp is written last: a run that was killed half-way is simply done again.
 install() {
@@ -510,11 +524,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | ansible-test | flit | mcp) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | ansible-test | flit | mcp) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

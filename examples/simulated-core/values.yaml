@@ -1,0 +1,2 @@
+# Where you have pushed Trimtab's image, with its tag.
+image: ""
