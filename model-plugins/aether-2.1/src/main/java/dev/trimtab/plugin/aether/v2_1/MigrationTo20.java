@@ -2,6 +2,8 @@ package dev.trimtab.plugin.aether.v2_1;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Migration;
+import dev.trimtab.model.Migration.Completed;
+import dev.trimtab.model.Migration.Unfinished;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.MigrationPlan;
 import dev.trimtab.model.MigrationRule;
@@ -43,6 +45,7 @@ final class MigrationTo20 implements Migration {
                             Path.parse("/site/sim-card/status"),
                             new ValueSource.Constant("active"),
                             "2.0 has no status of a card; its device is disabled in the groups that it is in"),
+                    new MigrationRule.Drop(Path.parse("/site/device/owner"), "2.0 has no owners of devices"),
                     new MigrationRule.Drop(Path.parse("/site/sim-card/msisdn"), "2.0 has no phone numbers"),
                     new MigrationRule.Drop(
                             Path.parse("/site/sim-card/keys"), "2.0 has no keys: they have to be kept at the core")));
