@@ -74,11 +74,12 @@ final class SiteState {
         for (ConfigNode card : site.entries("sim-card", "sim-id")) {
             String imsi = card.optionalText("imsi").orElse("");
             imsis.put(card.key("sim-id"), imsi);
-            if (!CardTranslation.isActive(card) && connection(imsi).isPresent()) {
+            if (!CardTranslation.isActive(card)
+                    && (isComplete() || connection(imsi).isPresent())) {
                 state.withArrayProperty("sim-card")
                         .addObject()
                         .put("sim-id", card.key("sim-id"))
-                        .put("trimtab-sim-cards:session", "lasts");
+                        .put("trimtab-sim-cards:session", connection(imsi).isPresent() ? "lasts" : "ended");
             }
         }
         Set<String> attached = new HashSet<>();

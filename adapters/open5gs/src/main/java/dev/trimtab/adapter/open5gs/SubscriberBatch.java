@@ -283,7 +283,11 @@ final class SubscriberBatch implements Batch {
         detachments.send(
                 imsis.stream().filter(imsi -> wanted(imsi).isSuspended()).toList());
         lasts.ifPresent(reason -> suspended.forEach(found -> remarks.add(new Remark(
-                putOf(found.imsi()).card, Remark.Status.DIFFERS, reason, "the session that it has, if any", true))));
+                putOf(found.imsi()).card,
+                Remark.Status.DIFFERS,
+                reason,
+                "an attached device keeps its present session",
+                true))));
         List<String> deleted = new Deletions(database)
                 .byOthers(cards(missing.stream()
                         .filter(imsi -> reportsDrift(imsi) && shared.context().isUndo(Subscriber.key(address, imsi)))));

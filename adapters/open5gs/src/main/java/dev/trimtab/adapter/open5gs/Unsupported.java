@@ -34,6 +34,7 @@ final class Unsupported {
                         "/site/imsi-definition/enterprise",
                         "/site/imsi-definition/format")
                 .always("Open5GS has no filters.", "/application")
+                .always("It says who may report the device lost.", "/site/device/owner")
                 .always("Open5GS knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
                 .always(
                         "Open5GS takes every base station that connects.",

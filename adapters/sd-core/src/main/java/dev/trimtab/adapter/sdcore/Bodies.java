@@ -1,7 +1,10 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -67,5 +70,16 @@ final class Bodies {
     static Map<String, WantedObject> byName(List<WantedObject> objects) {
         return objects.stream()
                 .collect(Collectors.toMap(object -> object.key().name(), object -> object, (one, _) -> one));
+    }
+
+    /** The objects of one kind after some writes, by name. */
+    static Map<String, JsonNode> after(
+            ObjectKind kind, Map<String, JsonNode> before, List<WantedObject> puts, List<ObjectKey> deletes) {
+        Map<String, JsonNode> after = new HashMap<>(before);
+        deletes.stream().filter(key -> key.kind().equals(kind)).forEach(key -> after.remove(key.name()));
+        puts.stream()
+                .filter(object -> object.key().kind().equals(kind))
+                .forEach(object -> after.put(object.key().name(), object.body()));
+        return after;
     }
 }

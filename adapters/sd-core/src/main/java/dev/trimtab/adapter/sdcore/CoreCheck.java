@@ -2,6 +2,7 @@ package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.base.Joiner;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
@@ -51,7 +52,7 @@ final class CoreCheck {
             return;
         }
         Map<String, JsonNode> held = objects.all(core, Kinds.NETWORK_SLICE, Map.of());
-        Map<String, JsonNode> after = after(Kinds.NETWORK_SLICE, held);
+        Map<String, JsonNode> after = Bodies.after(Kinds.NETWORK_SLICE, held, puts, deletes);
         checkSlices(held, after);
         if (gainsMembers) {
             checkMembers(after.values());
@@ -86,10 +87,25 @@ final class CoreCheck {
                 }
             }
         }
+        puts(Kinds.NETWORK_SLICE).forEach(slice -> checkMasks(slice, before.values(), after.values()));
         boolean isWorse = needed > Rules.AT_CORE_MAX
                 && (needed > RuleRoom.count(before.values().stream()) || pushesOut(before, after));
         if (hasNewRange || isWorse) {
             refuseRules(needed);
+        }
+    }
+
+    /** Names only what the change adds: the other rules of the user plane may be another enterprise's. */
+    private void checkMasks(WantedObject slice, Collection<JsonNode> before, Collection<JsonNode> after) {
+        Set<RuleShape> excess = RuleRoom.excess(slice.body(), before, after);
+        if (!excess.isEmpty()) {
+            refuse(
+                    slice,
+                    "its user plane has no room for new rules for "
+                            + Joiner.on(", ").join(excess)
+                            + ", and would let denied traffic pass. It holds " + RuleShape.AT_USER_PLANE_MAX
+                            + " kinds of rules for all its slices: each prefix length is one kind without endpoints, one with ports and one with all ports;"
+                            + " ALLOW-PUBLIC takes four. Use prefix lengths that the slice has already, or give it a user plane of its own");
         }
     }
 
@@ -132,7 +148,7 @@ final class CoreCheck {
     }
 
     private List<String> secondMemberships(Collection<JsonNode> slices, Map<String, JsonNode> held) {
-        Map<String, JsonNode> after = after(Kinds.DEVICE_GROUP, held);
+        Map<String, JsonNode> after = Bodies.after(Kinds.DEVICE_GROUP, held, puts, deletes);
         Map<String, JsonNode> before = new HashMap<>(held);
         before.putAll(acceptedGroups);
         Set<String> twice = Collisions.twice(slices.stream()
@@ -155,13 +171,6 @@ final class CoreCheck {
         Set<String> gained = Bodies.imsis(group.body());
         gained.removeAll(Bodies.imsis(before.getOrDefault(group.key().name(), NOTHING)));
         return gained;
-    }
-
-    private Map<String, JsonNode> after(ObjectKind kind, Map<String, JsonNode> held) {
-        Map<String, JsonNode> after = new HashMap<>(held);
-        deletes.stream().filter(key -> key.kind().equals(kind)).forEach(key -> after.remove(key.name()));
-        puts(kind).forEach(object -> after.put(object.key().name(), object.body()));
-        return after;
     }
 
     private List<WantedObject> puts(ObjectKind kind) {

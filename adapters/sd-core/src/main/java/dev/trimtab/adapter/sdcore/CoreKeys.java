@@ -41,8 +41,9 @@ final class CoreKeys {
     void annotate(URI core, ObjectNode report) {
         Map<String, JsonNode> accepted = context.accepted(Kinds.SIM_KEYS, core);
         report.forEachEntry((imsi, subscriber) -> {
-            if (context.isClaimed(new ObjectKey(Kinds.SIM_KEYS, core, imsi)) || known.wasRemoved(core, imsi)) {
-                ((ObjectNode) subscriber).put(Subscribers.CONFIGURED, true);
+            boolean isClaimed = context.isClaimed(new ObjectKey(Kinds.SIM_KEYS, core, imsi));
+            if (isClaimed || known.wasRemoved(core, imsi)) {
+                ((ObjectNode) subscriber).put(Subscribers.CONFIGURED, isClaimed);
             }
         });
         accepted.forEach((imsi, body) -> {

@@ -7,8 +7,10 @@ import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Says what a change writes at a core, and whether that restarts its address pools. */
@@ -16,6 +18,9 @@ final class CorePreview {
     private static final String RESTART =
             "This restarts the address pools of all slices of the core: a device that attaches"
                     + " afterwards can get the address of one that is still attached.";
+
+    private static final String RESTART_IF_MOVED =
+            "Nothing changes if the new address is the same core. If it is another one, this restarts the address pools of both.";
 
     private CorePreview() {}
 
@@ -42,7 +47,23 @@ final class CorePreview {
     }
 
     static List<String> warnings(List<ObjectChange> changes) {
-        return changes.stream().anyMatch(CorePreview::restarts) ? List.of(RESTART) : List.of();
+        Set<List<Object>> added = new HashSet<>();
+        Set<List<Object>> deleted = new HashSet<>();
+        for (ObjectChange change :
+                changes.stream().filter(CorePreview::restarts).toList()) {
+            switch (change) {
+                case ObjectChange.Added(WantedObject object) -> added.add(List.of(object.origin(), ofSmf(object)));
+                case ObjectChange.Deleted(WantedObject object, var _) ->
+                    deleted.add(List.of(object.origin(), ofSmf(object)));
+                default -> {
+                    return List.of(RESTART);
+                }
+            }
+        }
+        // The same objects at a new address: the core may only have another name.
+        return added.isEmpty() && deleted.isEmpty()
+                ? List.of()
+                : List.of(added.equals(deleted) ? RESTART_IF_MOVED : RESTART);
     }
 
     private static boolean restarts(ObjectChange change) {

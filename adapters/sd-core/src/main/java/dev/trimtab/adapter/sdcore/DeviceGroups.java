@@ -32,7 +32,7 @@ final class DeviceGroups {
     }
 
     /** The subscribers behind the group's devices: those with an active, enabled card, in an enabled membership. */
-    private static Set<String> imsis(ConfigNode site, ConfigNode group) throws UntranslatableException {
+    static Set<String> imsis(ConfigNode site, ConfigNode group) throws UntranslatableException {
         var imsis = new TreeSet<String>();
         for (ConfigNode member : group.list("device", "device-id")) {
             ConfigNode device = site.entry("device", "device-id", member, "device-id");

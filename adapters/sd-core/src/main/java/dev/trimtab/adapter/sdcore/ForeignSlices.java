@@ -1,12 +1,14 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the foreign slices that decide what a target's devices get: by the same SST and SD, or by holding one of its groups. They are
+ * Finds the foreign slices that decide what a target's devices get: by the same SST and SD, by holding one of its groups, or by filling its user plane. They are
  * never changed. One may be another enterprise's, which reaches the core at another address, so only the log names it. Thread-safe.
  */
 final class ForeignSlices {
@@ -34,14 +36,29 @@ final class ForeignSlices {
     /** The clashes that the log has, each as the own object and the foreign slice. */
     private final Set<List<ObjectKey>> logged = ConcurrentHashMap.newKeySet();
 
-    private record Clash(WantedObject own, ObjectKey foreign) {
+    private enum Cause {
+        GROUP("group '%s' is also in", "Another slice of the core holds this group too."),
+        SNSSAI("slice '%s' has the same SST and SD as", "Another slice of the core has the same SST and SD."),
+        MASKS(
+                "slice '%s' has too many kinds of rules at its user plane together with",
+                "Another slice takes up the room for rules at the user plane, so denied traffic may pass.");
+
+        private final String words;
+        private final String reason;
+
+        Cause(String words, String reason) {
+            this.words = words;
+            this.reason = reason;
+        }
+    }
+
+    private record Clash(WantedObject own, ObjectKey foreign, Cause cause) {
         boolean isOfGroup() {
-            return own.key().kind().equals(Kinds.DEVICE_GROUP);
+            return cause == Cause.GROUP;
         }
 
         String words() {
-            return (isOfGroup() ? "group '%s' is also in" : "slice '%s' has the same SST and SD as")
-                            .formatted(own.key().name())
+            return cause.words.formatted(own.key().name())
                     + " another slice of the core, whose rules may count instead; an administrator finds its name in the log";
         }
 
@@ -49,10 +66,7 @@ final class ForeignSlices {
             return new Remark(
                     own.origin(),
                     Remark.Status.DIFFERS,
-                    (isOfGroup()
-                                    ? "Another slice of the core holds this group too."
-                                    : "Another slice of the core has the same SST and SD.")
-                            + " An administrator finds its name in the log.",
+                    cause.reason + " An administrator finds its name in the log.",
                     "the rules and pools of either this or another slice");
         }
     }
@@ -119,19 +133,33 @@ final class ForeignSlices {
 
     private List<Clash> clashes(URI core, Supplier<List<WantedObject>> own) {
         List<Clash> clashes = new ArrayList<>();
-        seen.getOrDefault(core, Map.of()).forEach((key, slice) -> {
-            String snssai = Bodies.snssai(slice);
-            List<String> groups = Bodies.groups(slice);
-            for (WantedObject object : own.get()) {
-                boolean clash = object.key().kind().equals(Kinds.NETWORK_SLICE)
-                        ? Bodies.snssai(object.body()).equals(snssai)
-                        : object.key().kind().equals(Kinds.DEVICE_GROUP)
-                                && groups.contains(object.key().name());
-                if (clash && objects.isForeign(key)) { // a target may have taken it over since
-                    clashes.add(new Clash(object, key));
-                }
+        Map<ObjectKey, JsonNode> foreign = seen.getOrDefault(core, Map.of());
+        foreign.forEach((key, slice) -> {
+            if (objects.isForeign(key)) { // a target may have taken it over since
+                own.get()
+                        .forEach(object -> cause(object, slice, foreign.values())
+                                .ifPresent(cause -> clashes.add(new Clash(object, key, cause))));
             }
         });
         return clashes;
+    }
+
+    private Optional<Cause> cause(WantedObject own, JsonNode foreign, Collection<JsonNode> allForeign) {
+        if (own.key().kind().equals(Kinds.DEVICE_GROUP)
+                && Bodies.groups(foreign).contains(own.key().name())) {
+            return Optional.of(Cause.GROUP);
+        }
+        if (!own.key().kind().equals(Kinds.NETWORK_SLICE)) {
+            return Optional.empty();
+        }
+        if (Bodies.snssai(own.body()).equals(Bodies.snssai(foreign))) {
+            return Optional.of(Cause.SNSSAI);
+        }
+        Set<RuleShape> managed = RuleShape.beside(
+                own.body(),
+                objects.accepted(own.key().endpoint(), Kinds.NETWORK_SLICE).values());
+        boolean overfills = !managed.containsAll(RuleShape.beside(own.body(), List.of(foreign)))
+                && Sets.union(managed, RuleShape.beside(own.body(), allForeign)).size() > RuleShape.AT_USER_PLANE_MAX;
+        return overfills ? Optional.of(Cause.MASKS) : Optional.empty();
     }
 }

@@ -1,11 +1,9 @@
 package dev.trimtab.adapter.sdcore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
-import dev.trimtab.connections.proxy.ProxiedUri;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.HashMap;
@@ -18,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Says what a change leaves as it was for the devices that are attached: the core changes no session and ends none. The remarks are
- * about one change, and go with the next. Source: ADR 83.
+ * about one change, and go with the next; {@link SiteStates} reports the sessions until they end. Source: ADR 83.
  */
 final class LiveSessions {
     private static final String LASTS =
@@ -75,13 +73,12 @@ final class LiveSessions {
         });
     }
 
-    /** The same core by another proxy, if that has the group now. */
+    /** The address that has the group now. At the same core the sessions go on, and at another one there are none yet. */
     private static URI rerouted(URI core, WantedObject group, Map<URI, List<WantedObject>> groups) {
         return groups.values().stream()
                 .flatMap(List::stream)
                 .filter(one -> one.origin().equals(group.origin()))
                 .map(WantedObject::system)
-                .filter(system -> ProxiedUri.atSite(system).equals(ProxiedUri.atSite(core)))
                 .findAny()
                 .orElse(core);
     }
@@ -112,15 +109,18 @@ final class LiveSessions {
                     .addAll(gone);
         }
         if (now != null && hasStayers) {
-            tellChanged(now.origin(), ofGroup(group.body()), ofGroup(now.body()));
+            tellChanged(now.origin(), SessionSettings.ofGroup(group.body()), SessionSettings.ofGroup(now.body()));
             if (slice != null
                     && sliceNow != null
                     && !SharedInventory.upfName(slice.body()).isEmpty()) { // else it had no sessions
                 tellChanged(
                         sliceNow.origin().parent().child("imsi-definition"),
-                        ofNetwork(slice.body()),
-                        ofNetwork(sliceNow.body()));
-                tellChanged(sliceNow.origin().child("filter"), ofSlice(slice.body()), ofSlice(sliceNow.body()));
+                        SessionSettings.ofNetwork(slice.body()),
+                        SessionSettings.ofNetwork(sliceNow.body()));
+                tellChanged(
+                        sliceNow.origin().child("filter"),
+                        SessionSettings.ofSlice(slice.body()),
+                        SessionSettings.ofSlice(sliceNow.body()));
             }
         }
     }
@@ -138,37 +138,14 @@ final class LiveSessions {
                 .map(node -> node.list("sim-card", "sim-id"))
                 .orElse(List.of())) {
             if (imsis.remove(card.optionalText("imsi").orElse(""))) {
-                all.awaitsAttach(card.path(), "the session that it has", LASTS);
+                all.awaitsAttach(card.path(), "the device stays on the network while it is attached", LASTS);
             }
         }
         if (!imsis.isEmpty()) {
-            all.awaitsAttach(site.child("sim-card"), "the sessions of SIM cards that were removed", LASTS);
+            all.awaitsAttach(
+                    site.child("sim-card"),
+                    "devices with the removed SIM cards stay on the network while they are attached",
+                    LASTS);
         }
-    }
-
-    private static String ofGroup(JsonNode group) {
-        return "%s bit/s up, %s bit/s down, DNN %s, %s"
-                .formatted(
-                        Bodies.network(group, "dnn-mbr-uplink").asText(),
-                        Bodies.network(group, "dnn-mbr-downlink").asText(),
-                        Bodies.network(group, "dnn").asText(),
-                        Bodies.pool(group));
-    }
-
-    private static String ofNetwork(JsonNode slice) {
-        return "MCC and MNC " + Bodies.plmn(slice);
-    }
-
-    private static String ofSlice(JsonNode slice) {
-        return Bodies.rules(slice).stream()
-                .map(rule -> Rules.words(rule) + " (" + TrafficClasses.words(rule.path("traffic-class"))
-                        + rate(rule, "uplink") + rate(rule, "downlink") + ")")
-                .collect(Collectors.joining(
-                        "; ", Bodies.snssai(slice) + ", UPF " + SharedInventory.upfName(slice) + "; ", ""));
-    }
-
-    private static String rate(JsonNode rule, String direction) {
-        JsonNode rate = rule.path("app-mbr-" + direction);
-        return rate.isMissingNode() ? "" : ", " + direction + " " + rate.asText() + " bit/s";
     }
 }

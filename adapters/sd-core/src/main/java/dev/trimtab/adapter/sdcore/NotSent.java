@@ -24,6 +24,7 @@ final class NotSent {
                 .always("It is a label for people.", "display-name", "description")
                 .ifUnused("No endpoint of the site is reached through a proxy.", "/site/proxy", "/site/no-proxy")
                 .always("It says where the site's hardware is described.", "/site/provisioned")
+                .always("It says who may report the device lost.", "/site/device/owner")
                 .always(
                         "It is for the deployment of the slice's own user plane or core.", "/site/slice/own-addresses",
                         "/site/slice/isolated/deployment", "/site/slice/isolated/shared-upf")

@@ -65,6 +65,14 @@ final class Origins {
                 .toList();
     }
 
+    /** The SIM cards with these IMSIs at the site of an object. */
+    static Stream<Path> cards(ConfigNode configuration, WantedObject object, Set<String> imsis) {
+        return site(configuration, object.origin()).stream()
+                .flatMap(site -> site.list("sim-card", "sim-id").stream())
+                .filter(card -> imsis.contains(card.optionalText("imsi").orElse("")))
+                .map(ConfigNode::path);
+    }
+
     /** The IMSI of each device of a site that has a SIM card with one. */
     static Map<String, String> imsis(ConfigNode site) {
         Map<String, String> cards = new HashMap<>();

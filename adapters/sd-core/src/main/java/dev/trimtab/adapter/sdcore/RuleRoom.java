@@ -2,6 +2,7 @@ package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +40,11 @@ final class RuleRoom {
 
     static void settle(Combination all) {
         all.objects(Kinds.NETWORK_SLICE).forEach((core, slices) -> split(all, slices, ofCore(all, core, slices)));
-        all.objects(Kinds.NETWORK_SLICE)
-                .forEach((core, slices) -> tellOverflow(all, slices, ofCore(all, core, slices)));
+        all.objects(Kinds.NETWORK_SLICE).forEach((core, slices) -> {
+            List<JsonNode> ofCore = ofCore(all, core, slices);
+            tellMissingMasks(all, slices, ofCore);
+            tellOverflow(all, slices, ofCore);
+        });
     }
 
     private static List<JsonNode> ofCore(Combination all, URI core, List<WantedObject> own) {
@@ -118,6 +123,35 @@ final class RuleRoom {
                     "The user plane skips a rule for more than " + Rules.PORTS_MAX
                             + " ports, and the core has no room to split it. Name fewer ports, or all.");
         }
+    }
+
+    private static void tellMissingMasks(Combination all, List<WantedObject> slices, List<JsonNode> ofCore) {
+        Map<String, Set<RuleShape>> shapes = RuleShape.byUserPlane(ofCore);
+        for (WantedObject slice : slices) {
+            if (shapes.getOrDefault(SharedInventory.upfName(slice.body()), Set.of())
+                            .size()
+                    > RuleShape.AT_USER_PLANE_MAX) {
+                all.differs(
+                        slice.origin(),
+                        "only some of its filters and default behavior",
+                        "The slice's user plane has no room for all filtering rules, so denied traffic may pass. It holds "
+                                + RuleShape.AT_USER_PLANE_MAX
+                                + " kinds of rules. Use fewer different prefix lengths in the applications, then restart the user plane.");
+            }
+        }
+    }
+
+    /**
+     * The shapes that a slice adds to a user plane that then has too many. The rules of one user plane may stay as they are, also under
+     * another name.
+     */
+    static Set<RuleShape> excess(JsonNode slice, Collection<JsonNode> before, Collection<JsonNode> after) {
+        Set<RuleShape> all = RuleShape.beside(slice, after);
+        if (all.size() <= RuleShape.AT_USER_PLANE_MAX
+                || RuleShape.byUserPlane(before).values().stream().anyMatch(old -> old.containsAll(all))) {
+            return Set.of();
+        }
+        return Sets.difference(RuleShape.ofSlice(slice), RuleShape.beside(slice, before));
     }
 
     private static void tellOverflow(Combination all, List<WantedObject> slices, List<JsonNode> ofCore) {

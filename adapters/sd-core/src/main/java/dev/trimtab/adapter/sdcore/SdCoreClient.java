@@ -49,7 +49,11 @@ final class SdCoreClient implements SystemClient {
     private final Registrations registrations;
     private final ForeignSlices foreign;
     private final Listings listings;
-    private volatile @Nullable CoreKeys keys;
+    private final ForeignImsis foreignImsis;
+    private volatile @Nullable Attached attached;
+
+    /** The parts that need the kit's context. */
+    private record Attached(ClientContext context, CoreKeys keys, OldSessions sessions, UsedMasks masks) {}
 
     SdCoreClient(JsonHttp http, Subscribers subscribers, Listings listings, Duration timeoutPerSubscriber) {
         this.listings = listings;
@@ -59,16 +63,25 @@ final class SdCoreClient implements SystemClient {
         this.objects = new CoreObjects(http);
         this.registrations = new Registrations(http, objects);
         this.foreign = new ForeignSlices(objects);
+        this.foreignImsis = new ForeignImsis(objects, this::rewrite);
     }
 
     @Override
     public void attach(ClientContext context) {
         objects.attach(context);
-        keys = new CoreKeys(http, listings, context);
+        attached = new Attached(
+                context,
+                new CoreKeys(http, listings, context),
+                new OldSessions(context.storage(), objects, subscribers),
+                new UsedMasks(context.storage(), objects));
+    }
+
+    private Attached attached() {
+        return Objects.requireNonNull(attached, "not attached");
     }
 
     private CoreKeys keys() {
-        return Objects.requireNonNull(keys, "not attached");
+        return attached().keys();
     }
 
     @Override
@@ -84,6 +97,11 @@ final class SdCoreClient implements SystemClient {
     @Override
     public void reroute(Map<ObjectKey, ObjectKey> newKeys) throws BackendException {
         keys().known().reroute(newKeys);
+        newKeys.forEach((from, to) -> {
+            if (from.kind().equals(Kinds.NETWORK_SLICE)) {
+                attached().sessions().reroute(from.endpoint(), to.endpoint());
+            }
+        });
     }
 
     @Override
@@ -94,6 +112,14 @@ final class SdCoreClient implements SystemClient {
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run();
+        if (Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
+                .anyMatch(key ->
+                        key.kind().equals(Kinds.DEVICE_GROUP) || key.kind().equals(Kinds.NETWORK_SLICE))) {
+            attached().masks().note(endpoint);
+            if (attached().sessions().note(endpoint, puts, deletes)) {
+                attached().context().changed(endpoint);
+            }
+        }
     }
 
     @Override
@@ -106,7 +132,7 @@ final class SdCoreClient implements SystemClient {
             throws BackendException {
         String text = CorePreview.of(objects, endpoint, puts, deletes);
         try {
-            check(endpoint, puts, deletes);
+            new CoreCheck(objects, endpoint, puts, deletes).run();
             return Optional.of(text);
         } catch (BackendUnavailableException e) {
             return Optional.of(text + "Not compared with the other slices of the core: " + e.reason() + "\n");
@@ -123,14 +149,38 @@ final class SdCoreClient implements SystemClient {
         http.forgetUnanswered(Kinds.uri(key));
         Duration longer = provisioning.ofWrite(object, isKnown);
         if (key.kind().equals(Kinds.NETWORK_SLICE)) {
-            Inventory.register(http, object, longer);
-            if (isKnown) {
-                leaveOldNetwork(object, longer);
-            }
+            putSlice(object, isKnown, longer);
+        } else if (key.kind().equals(Kinds.DEVICE_GROUP)) {
+            putGroup(object, isKnown, longer);
+        } else {
+            write(key, object.body(), isKnown, longer);
         }
-        write(key, object.body(), isKnown, longer);
         provisioning.noteHeld(key, object.body());
         serveBystanders(key, object.body());
+    }
+
+    private void putSlice(WantedObject slice, boolean isKnown, Duration longer) throws BackendException {
+        Inventory.register(http, slice, longer);
+        boolean isThere = isKnown && !leaveOldNetwork(slice, longer);
+        try {
+            write(slice.key(), slice.body(), isThere, longer);
+        } catch (BackendRefusedException e) {
+            if (!foreignImsis.mendSlice(slice, e)) {
+                throw e;
+            }
+            write(slice.key(), slice.body(), isThere, longer);
+        }
+    }
+
+    private void putGroup(WantedObject group, boolean isKnown, Duration longer) throws BackendException {
+        try {
+            write(group.key(), group.body(), isKnown, longer);
+            foreignImsis.forget(group.key());
+        } catch (BackendRefusedException e) {
+            if (!foreignImsis.mendGroup(group.key(), group.body())) {
+                throw e;
+            }
+        }
     }
 
     private void serveBystanders(ObjectKey written, JsonNode body) throws BackendException {
@@ -142,22 +192,29 @@ final class SdCoreClient implements SystemClient {
     /** To write a group as the core has it serves its members, and changes nothing else. */
     private void serve(ObjectKey group) throws BackendException {
         if (objects.read(group).orElse(null) instanceof ObjectNode held) {
-            write(
-                    group,
-                    held,
-                    true,
-                    provisioning.ofWrite(new WantedObject(group, group.endpoint(), Path.ROOT, held), false));
+            rewrite(group, held);
         }
     }
 
-    /** The core removes the records under a slice's MCC and MNC only when the slice loses its groups, not when it gets other codes. */
-    private void leaveOldNetwork(WantedObject slice, Duration longer) throws BackendException {
+    private void rewrite(ObjectKey key, ObjectNode body) throws BackendException {
+        write(key, body, true, provisioning.ofWrite(new WantedObject(key, key.endpoint(), Path.ROOT, body), false));
+    }
+
+    /**
+     * Deletes a slice that gets another MCC or MNC, and returns whether it did. The newest webconsole refuses that change, and older ones keep
+     * the records under the old codes. The first write shows that the core takes the rest of the slice.
+     */
+    private boolean leaveOldNetwork(WantedObject slice, Duration longer) throws BackendException {
         JsonNode held = objects.read(slice.key()).orElse(MissingNode.getInstance());
-        if (!Bodies.groups(held).isEmpty() && !Bodies.plmn(held).equals(Bodies.plmn(slice.body()))) {
-            ObjectNode empty = slice.body().deepCopy();
-            empty.putArray(Bodies.GROUPS);
-            write(slice.key(), empty, true, longer);
+        if (Bodies.plmn(held).isEmpty() || Bodies.plmn(held).equals(Bodies.plmn(slice.body()))) {
+            return false;
         }
+        ObjectNode empty = slice.body().deepCopy();
+        empty.putArray(Bodies.GROUPS);
+        empty.withObjectProperty("site-info").set("plmn", held.at("/site-info/plmn"));
+        write(slice.key(), empty, true, longer);
+        remove(slice.key(), longer);
+        return true;
     }
 
     private void write(ObjectKey key, JsonNode body, boolean isKnown, Duration longer) throws BackendException {
@@ -170,9 +227,9 @@ final class SdCoreClient implements SystemClient {
         }
         listings.expire(key.endpoint());
         answer.orRefuse(key.toString());
-        CoreKeys attached = keys;
-        if (attached != null && key.kind().equals(Kinds.DEVICE_GROUP)) {
-            attached.known().unserved(key.endpoint()).removeAll(Bodies.imsis(body));
+        Attached parts = attached;
+        if (parts != null && key.kind().equals(Kinds.DEVICE_GROUP)) {
+            parts.keys().known().unserved(key.endpoint()).removeAll(Bodies.imsis(body));
         }
     }
 
@@ -192,13 +249,18 @@ final class SdCoreClient implements SystemClient {
             registrations.put(key, MissingNode.getInstance());
             return;
         }
-        Answer answer = http.sendSlow("DELETE", Kinds.uri(key), null, provisioning.ofDelete(key));
-        if (answer.status() != 404) {
-            answer.orRefuse(key.toString());
-        }
+        remove(key, provisioning.ofDelete(key));
+        foreignImsis.forget(key);
         provisioning.noteDeleted(key);
         listings.expire(key.endpoint());
         serveBystanders(key, MissingNode.getInstance());
+    }
+
+    private void remove(ObjectKey key, Duration longer) throws BackendException {
+        Answer answer = http.sendSlow("DELETE", Kinds.uri(key), null, longer);
+        if (answer.status() != 404) {
+            answer.orRefuse(key.toString());
+        }
     }
 
     @Override
@@ -216,6 +278,7 @@ final class SdCoreClient implements SystemClient {
             }
         }
         held.forEach(provisioning::noteHeld);
+        foreignImsis.complete(core, held);
         List<ObjectKey> cards = areKeys.getOrDefault(true, List.of());
         if (!cards.isEmpty()) {
             held.putAll(keys().known().read(core, cards));
@@ -291,6 +354,7 @@ final class SdCoreClient implements SystemClient {
             return Set.of();
         }
         Set<String> unserved = subscribers.unserved(core);
+        unserved.removeAll(foreignImsis.at(core));
         return wanted.stream()
                 .filter(object -> Membership.hasMember(object, unserved))
                 .map(WantedObject::key)
@@ -321,6 +385,7 @@ final class SdCoreClient implements SystemClient {
     /** Keys that came after their group give no service until it is written again. */
     private void serveNewMembers(URI core, List<WantedObject> wanted) throws BackendException {
         Set<String> unserved = keys().known().unserved(core);
+        unserved.removeAll(foreignImsis.at(core));
         for (WantedObject object : unserved.isEmpty() ? List.<WantedObject>of() : wanted) {
             if (Membership.hasMember(object, unserved)) {
                 serve(object.key());
@@ -341,13 +406,16 @@ final class SdCoreClient implements SystemClient {
 
     @Override
     public List<String> warnings(List<ObjectChange> changes) {
-        return CorePreview.warnings(changes);
+        return Stream.concat(CorePreview.warnings(changes).stream(), attached().masks().warnings(changes).stream())
+                .toList();
     }
 
     @Override
     public List<Remark> remarks(URI core, Supplier<List<WantedObject>> accepted, ConfigNode configuration) {
         List<Remark> remarks = new ArrayList<>(foreign.remarks(core, accepted));
-        remarks.addAll(keys().remarks().remarks(core, accepted.get(), configuration));
+        List<WantedObject> own = accepted.get();
+        remarks.addAll(foreignImsis.remarks(own, configuration));
+        remarks.addAll(keys().remarks().remarks(core, own, configuration));
         return remarks;
     }
 
@@ -361,7 +429,7 @@ final class SdCoreClient implements SystemClient {
     public JsonNode report(URI core) {
         return subscribers.report(core, report -> {
             keys().annotate(core, report);
-            registrations.annotate(core, report);
+            attached().sessions().annotate(core, report);
         });
     }
 

@@ -104,7 +104,11 @@ public final class SdCoreTranslation implements Translation {
                     && endpoint(site, service, "endpoint").equals(Optional.of(core))) {
                 URI amf = endpoint(site, service, Registrations.ENDPOINT).orElseThrow();
                 var key = new ObjectKey(Kinds.REGISTRATIONS, amf, owner + "/" + site.key("site-id"));
-                wanted.add(new WantedObject(key, core, service.path(), Registrations.body(core, imsis)));
+                wanted.add(new WantedObject(
+                        key,
+                        core,
+                        service.path(),
+                        Registrations.body(core, imsis, SimCards.withdrawn(site.unaccounted()))));
             }
         } catch (UntranslatableException e) {
             wanted.refuse(core, e);

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Says which cards have service, and which cores are to have their keys. */
 final class SimCards {
@@ -46,8 +48,25 @@ final class SimCards {
         };
     }
 
+    /** Whether a card is suspended, retired or disabled, and so may have had a session. */
+    static boolean isWithdrawn(ConfigNode card) {
+        return noService(card).isPresent() && !status(card).equals("in-stock");
+    }
+
+    /** The IMSIs of a site's {@linkplain #isWithdrawn withdrawn} cards. */
+    static Set<String> withdrawn(ConfigNode site) {
+        return site.list("sim-card", "sim-id").stream()
+                .filter(SimCards::isWithdrawn)
+                .flatMap(card -> card.optionalText("imsi").stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     static boolean hasKeys(ConfigNode card) {
         return card.container(KEYS).has("k");
+    }
+
+    static boolean hasKeysAtCore(ConfigNode card) {
+        return hasKeys(card) && Set.of("active", "suspended").contains(status(card));
     }
 
     /** Whether any card of a configuration has a secret leaf. */
@@ -91,8 +110,7 @@ final class SimCards {
     }
 
     private static void add(ConfigNode card, Set<URI> cores, Wanted wanted) throws UntranslatableException {
-        String status = status(card.unaccounted());
-        if (cores.isEmpty() || status.equals("in-stock") || status.equals("retired")) {
+        if (cores.isEmpty() || !hasKeysAtCore(card.unaccounted())) {
             return;
         }
         if (noService(card).isEmpty()) {

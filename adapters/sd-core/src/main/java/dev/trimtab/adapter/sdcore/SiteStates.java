@@ -32,16 +32,24 @@ final class SiteStates {
 
     private final List<ImsiFormat> formats = new ArrayList<>();
 
-    private SiteStates(Map<URI, JsonNode> reports) {
+    /** The IMSIs of all cards. */
+    private final Set<String> carded = new HashSet<>();
+    /** The IMSIs that only cards without service have. */
+    private final Set<String> barred;
+
+    private SiteStates(Map<URI, JsonNode> reports, Set<String> barred) {
         this.reports = reports;
+        this.barred = barred;
     }
 
     /** @param reports what each core knows, as {@link Subscribers} has it */
     static ObjectNode of(ConfigNode configuration, Map<URI, JsonNode> reports) {
-        var states = new SiteStates(reports);
+        var states = new SiteStates(reports, SimCards.barred(configuration));
         List<ConfigNode> sites = configuration.list(SITES, "site-id");
         for (ConfigNode site : sites) {
             states.owned.addAll(Origins.imsis(site).values());
+            site.list("sim-card", "sim-id")
+                    .forEach(card -> card.optionalText("imsi").ifPresent(states.carded::add));
             site.list("sim-card", "sim-id").stream()
                     .filter(card -> !SimCards.status(card).equals("active"))
                     .forEach(card -> card.optionalText("imsi").ifPresent(states.owned::add));
@@ -59,7 +67,11 @@ final class SiteStates {
         subscribers.values().removeIf(subscriber -> subscriber.has(Subscribers.ABSENT));
         ObjectNode state = JsonNodeFactory.instance.objectNode().put("site-id", site.key("site-id"));
         addDevices(site, remembered, state.putArray("device"));
-        addSessions(site, remembered, state.putArray("sim-card"));
+        boolean isComplete = isComplete(site);
+        addSessions(site, remembered, isComplete, state.putArray("sim-card"));
+        if (isComplete) {
+            countSessions(site, subscribers, state.putObject("trimtab-subscribers:sessions"));
+        }
         countConnected(site, subscribers, state);
         ArrayNode unknown = state.putArray("trimtab-subscribers:unknown-subscriber");
         Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition")::optionalText);
@@ -93,6 +105,9 @@ final class SiteStates {
                 if (subscriber.has(Subscribers.REASON)) {
                     seen.set("trimtab-subscribers:reason", subscriber.path(Subscribers.REASON));
                 }
+                if (subscriber.has(Subscribers.OUTDATED)) {
+                    seen.put("trimtab-subscribers:outdated-session", true);
+                }
                 if (isOutside(subscriber, subnets.getOrDefault(id, Set.of()))) {
                     seen.put("trimtab-subscribers:outside-domain", true);
                 }
@@ -102,18 +117,67 @@ final class SiteStates {
         }
     }
 
-    /** Of the cards that have lost their service. */
-    private static void addSessions(ConfigNode site, Map<String, JsonNode> subscribers, ArrayNode cards) {
+    /** Of the cards that have lost their service. A session has ended only if the core says so, or if its AMF was told. */
+    private void addSessions(ConfigNode site, Map<String, JsonNode> subscribers, boolean isComplete, ArrayNode cards) {
+        boolean endsSessions = endsSessions(site);
         for (ConfigNode card : site.list("sim-card", "sim-id")) {
-            JsonNode subscriber =
-                    subscribers.getOrDefault(card.optionalText("imsi").orElse(""), MissingNode.getInstance());
-            boolean lasts = !subscriber.path("connected").asText("No").equals("No");
-            if (SimCards.noService(card).isPresent() && (lasts || subscriber.has(Subscribers.ENDED))) {
-                cards.addObject()
-                        .put("sim-id", card.key("sim-id"))
-                        .put("trimtab-sim-cards:session", subscriber.has(Subscribers.ENDED) ? "ended" : "lasts");
+            String imsi = card.optionalText("imsi").orElse("");
+            JsonNode subscriber = subscribers.getOrDefault(imsi, MissingNode.getInstance());
+            boolean isServed = subscriber.path(Subscribers.SERVED).asBoolean();
+            String session = null;
+            if (isRegistered(subscriber) && (barred.contains(imsi) || (isComplete && !isServed))) {
+                session = "lasts";
+            } else if (SimCards.isWithdrawn(card)
+                    && (!barred.contains(imsi) || endsSessions || (isComplete && !isServed))) {
+                session = "ended";
+            }
+            if (session != null) {
+                cards.addObject().put("sim-id", card.key("sim-id")).put("trimtab-sim-cards:session", session);
             }
         }
+    }
+
+    private void countSessions(ConfigNode site, Map<String, JsonNode> subscribers, ObjectNode sessions) {
+        Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition")::optionalText);
+        sessions.put(
+                "outdated",
+                Origins.imsis(site).values().stream()
+                        .filter(imsi -> subscribers
+                                .getOrDefault(imsi, MissingNode.getInstance())
+                                .has(Subscribers.OUTDATED))
+                        .count());
+        sessions.put(
+                "without-card",
+                subscribers.entrySet().stream()
+                        .filter(one -> isRegistered(one.getValue())
+                                && !one.getValue().path(Subscribers.SERVED).asBoolean()
+                                && !one.getValue().path(Subscribers.CONFIGURED).asBoolean())
+                        .filter(one -> !carded.contains(one.getKey())
+                                && format.filter(own -> own.fits(one.getKey())).isPresent())
+                        .count());
+    }
+
+    private static boolean isRegistered(JsonNode subscriber) {
+        return !subscriber.path("connected").asText("No").equals("No");
+    }
+
+    /** Whether the site's cores tell of every session. */
+    private boolean isComplete(ConfigNode site) {
+        List<JsonNode> told =
+                cores(site).stream().map(reports::get).filter(Objects::nonNull).toList();
+        return !told.isEmpty() && told.stream().allMatch(Subscribers::isComplete);
+    }
+
+    /** Whether {@link Registrations} covers all of the site's devices. */
+    private boolean endsSessions(ConfigNode site) {
+        ConfigNode service = site.container("connectivity-service").container("core-5g");
+        return service.has(Registrations.ENDPOINT)
+                && !site.list("slice", "slice-id").isEmpty()
+                && cores(site).stream()
+                        .filter(reports::containsKey)
+                        .distinct()
+                        .toList()
+                        .equals(address(site, service, "endpoint").stream().toList());
     }
 
     /** The subnets that each device is to get its address from. */
@@ -191,6 +255,18 @@ final class SiteStates {
     /** Everybody whom the site's cores know, by IMSI. */
     private Map<String, JsonNode> subscribers(ConfigNode site) {
         Map<String, JsonNode> subscribers = new TreeMap<>();
+        cores(site).stream()
+                .map(reports::get)
+                .filter(Objects::nonNull)
+                .flatMap(JsonNode::propertyStream)
+                .forEach(subscriber -> subscribers.merge(
+                        subscriber.getKey(),
+                        subscriber.getValue(),
+                        (one, other) -> other.has(Subscribers.ABSENT) || isRegistered(one) ? one : other));
+        return subscribers;
+    }
+
+    static List<URI> cores(ConfigNode site) {
         List<URI> cores = new ArrayList<>();
         for (String generation : List.of("core-4g", "core-5g")) {
             address(site, site.container("connectivity-service").container(generation), "endpoint")
@@ -200,15 +276,7 @@ final class SiteStates {
             address(site, slice.container(SdCoreTranslation.ISOLATED), "core-endpoint")
                     .ifPresent(cores::add);
         }
-        cores.stream()
-                .map(reports::get)
-                .filter(Objects::nonNull)
-                .flatMap(JsonNode::propertyStream)
-                .forEach(subscriber -> subscribers.merge(
-                        subscriber.getKey(),
-                        subscriber.getValue(),
-                        (one, other) -> other.has(Subscribers.ABSENT) ? one : other));
-        return subscribers;
+        return cores;
     }
 
     private static Optional<URI> address(ConfigNode site, ConfigNode core, String leaf) {

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,13 +53,17 @@ final class Subscribers {
     /** The core neither lists the subscriber nor has it registered. The member only keeps what is known of the past. */
     static final String ABSENT = "absent";
 
-    /** Some target has keys for the subscriber. */
+    /** True if some target has keys for the subscriber, and false if the adapter has just deleted them. */
     static final String CONFIGURED = "configured";
 
     static final String OTHER_KEYS = "other-keys";
 
-    /** The adapter has ended the subscriber's session. */
-    static final String ENDED = "ended";
+    /** The member that stands for everybody whom the core does not name. It has a reason if they may have sessions. */
+    static final String OTHERS = "others";
+    /** Tells the subscriber's present session from its other ones. */
+    static final String SESSION_HASH = "session-hash";
+    /** The session has other settings than a new one would get. */
+    static final String OUTDATED = "outdated";
 
     /** The core did not answer this time. */
     static final String STALE = "stale";
@@ -110,6 +115,24 @@ final class Subscribers {
                 : report.putObject(imsi).put(ABSENT, true);
     }
 
+    /** Whether a report says of everybody whether they are served and connected. */
+    static boolean isComplete(JsonNode report) {
+        return report.has(OTHERS) && !report.path(OTHERS).has(REASON);
+    }
+
+    /** The hashes of the present sessions, by IMSI. A core that did not tell them last time is not asked, so that no change waits for it. */
+    Map<String, String> sessions(URI core) {
+        Map<String, String> sessions = new HashMap<>();
+        if (!before(core).path(OTHERS).has(REASON)) {
+            registered(core).contexts().forEach((imsi, context) -> {
+                if (!session(context).isEmpty()) {
+                    sessions.put(imsi, SessionSettings.hash(session(context)));
+                }
+            });
+        }
+        return sessions;
+    }
+
     /** A core that does not answer still has its subscribers, but nobody knows who of them is connected. */
     JsonNode report(URI core, Consumer<ObjectNode> annotate) {
         try {
@@ -120,7 +143,7 @@ final class Subscribers {
             last.forEach(subscriber -> ((ObjectNode) subscriber)
                     .put(REASON, e.reason())
                     .put(STALE, true)
-                    .remove("connected"));
+                    .remove(List.of("connected", OUTDATED)));
             return last;
         }
     }
@@ -149,6 +172,10 @@ final class Subscribers {
                 REMEMBERED,
                 () -> before.findValuesAsText("last-connected").stream().map(Instant::parse));
         before.forEachEntry((imsi, was) -> remember(now, imsi, was, registered, limit));
+        ObjectNode others = entry(now, OTHERS);
+        if (!registered.problem().isEmpty() || !listing.isTold()) {
+            others.put(REASON, registered.problem());
+        }
         annotate.accept(now);
         keep(core, now);
         return now;
@@ -182,6 +209,9 @@ final class Subscribers {
         String connected = context.map(Subscribers::connected).orElse("No");
         now.put("connected", connected);
         String session = context.map(Subscribers::session).orElse("");
+        if (!session.isEmpty()) {
+            now.put(SESSION_HASH, SessionSettings.hash(session));
+        }
         Optional<String> address =
                 session.isEmpty() || session.equals(before.path(SESSION).asText())
                         ? text(before, "ip-address")

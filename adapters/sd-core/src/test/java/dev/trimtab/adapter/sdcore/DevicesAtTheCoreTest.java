@@ -363,6 +363,20 @@ class DevicesAtTheCoreTest extends PhoneFixture {
     }
 
     @Test
+    void anotherHostNameOfTheCoreLeavesNothingToSay() throws Exception {
+        apply(acme);
+        Attachment.Session before = attach(A);
+        acme.at("/connectivity-service/core-5g")
+                .put("endpoint", core.coreEndpoint().replace("127.0.0.1", "localhost"));
+        assertThat(warnings()).startsWith("Nothing changes if the new address is the same core");
+        apply(acme);
+
+        assertThat(core.phones().session(A)).contains(before);
+        assertThat(lasting()).isEmpty();
+        assertThat(listed(acme)).isEmpty();
+    }
+
+    @Test
     void aChangedMncSaysThatSessionsLast() throws Exception {
         apply(acme);
         acme.at("/imsi-definition").put("mnc", "01");

@@ -1,0 +1,90 @@
+package dev.trimtab.adapter.sdcore;
+
+import com.google.common.reflect.Reflection;
+import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Names what the cores lose when a site is deleted. It compares the two configurations and translates neither, so a commit that keeps all
+ * sites does not wait for the translation of a large one. Source: ADR 86.
+ */
+final class SiteRemovals implements EffectAnalyzer {
+
+    /** The same backend, with these effects. */
+    static Backend addTo(Backend backend) {
+        Optional<EffectAnalyzer> analyzer = Optional.of(new SiteRemovals());
+        return Reflection.newProxy(Backend.class, (_, method, arguments) -> {
+            try {
+                return method.getName().equals("effectAnalyzer") ? analyzer : method.invoke(backend, arguments);
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNullElse(e.getCause(), e);
+            }
+        });
+    }
+
+    @Override
+    public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        Set<Path> staying = sites(after).map(ConfigNode::path).collect(Collectors.toSet());
+        return sites(before)
+                .filter(site -> !staying.contains(site.path()))
+                .flatMap(site -> effect(site).stream())
+                .toList();
+    }
+
+    private static Stream<ConfigNode> sites(Configuration configuration) {
+        return ConfigNode.root(configuration.json()).list("onf-site:site", "site-id").stream();
+    }
+
+    private static Optional<DestructiveEffect> effect(ConfigNode site) {
+        long keys = site.list("sim-card", "sim-id").stream()
+                .filter(SimCards::hasKeysAtCore)
+                .count();
+        int devices = served(site).size();
+        List<String> losses = new ArrayList<>();
+        if (devices > 0) {
+            losses.add("ends the service of " + devices + (devices == 1 ? " device" : " devices"));
+        }
+        if (keys > 0) {
+            losses.add("deletes the keys of " + keys + (keys == 1 ? " SIM card" : " SIM cards") + " from the core");
+        }
+        return SiteStates.cores(site).stream()
+                .findFirst()
+                .filter(_ -> !losses.isEmpty())
+                .map(core -> new DestructiveEffect(
+                        core.toString(),
+                        DestructiveEffect.Kind.DELETE,
+                        site.path(),
+                        "deletes the site " + site.key("site-id") + ", which " + String.join(", and ", losses)));
+    }
+
+    private static Set<String> served(ConfigNode site) {
+        Set<String> imsis = new HashSet<>();
+        for (ConfigNode slice : site.list("slice", "slice-id")) {
+            try {
+                for (ConfigNode group : SdCoreTranslation.coreOf(site, slice).isPresent()
+                        ? SdCoreTranslation.groups(site, slice)
+                        : List.<ConfigNode>of()) {
+                    imsis.addAll(DeviceGroups.imsis(site, group));
+                }
+            } catch (UntranslatableException _) {
+                // No core has got this slice.
+            }
+        }
+        return imsis;
+    }
+}
