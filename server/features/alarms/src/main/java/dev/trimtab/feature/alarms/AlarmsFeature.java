@@ -32,6 +32,7 @@ import dev.trimtab.feature.alarms.site.DeviceAlarms;
 import dev.trimtab.feature.alarms.site.NetworkSettings;
 import dev.trimtab.feature.alarms.site.PoolAlarms;
 import dev.trimtab.feature.alarms.site.ProbeAlarms;
+import dev.trimtab.feature.alarms.site.SessionAlarms;
 import dev.trimtab.feature.alarms.site.SiteAlarms;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
@@ -134,6 +135,7 @@ public final class AlarmsFeature implements Feature {
                 new ModelAlarms(kernel.models()),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
+                new SessionAlarms(targets),
                 probes,
                 new SiteAlarms(targets, probes),
                 routes);

@@ -102,6 +102,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
                 parts.cores().flatMap(url -> parts.systemsAt(url).stream()).toList()) {
             AlarmId away = AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), core.text("name"));
             findings.explain(away, DeviceAlarms.DISCONNECTED.at(site.resource()));
+            findings.explain(away, SessionAlarms.NOT_KNOWN.at(site.resource()));
             findings.explain(away, ProbeAlarms.FAILING.at(site.resource()));
         }
     }

@@ -1,0 +1,148 @@
+package dev.trimtab.feature.alarms.site;
+
+import dev.trimtab.core.feed.TargetChanges.Aspect;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.feature.alarms.source.TargetFindings;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Devices that have lost their service and are still on the network, or may be. See ADR 83. */
+public final class SessionAlarms implements AlarmSource {
+    private static final AlarmType NOT_ENDED = new AlarmType(
+            "session-not-ended",
+            "With SD-Core, set amf-endpoint at the site's 5G core: Trimtab then ends the sessions of suspended cards."
+                    + " Otherwise end the session at the core or at the base station.");
+    static final AlarmType NOT_KNOWN = new AlarmType(
+            "session-not-known",
+            "Let the core say who is attached: a device's page says why it does not."
+                    + " With SD-Core, amf-endpoint at the site's 5G core helps too. With Open5GS, name the metrics of the AMF or MME.");
+    /** An AMF ends a session within 6 s, and the adapter asks every 5 s. */
+    private static final Duration ENDING = Duration.ofSeconds(15);
+
+    private static final Duration REPORTING = Duration.ofSeconds(30);
+
+    private final Targets targets;
+    private final TargetFindings found;
+
+    public SessionAlarms(Targets targets) {
+        this.targets = targets;
+        this.found = new TargetFindings(targets, Aspect.STATE);
+    }
+
+    @Override
+    public String name() {
+        return "sessions";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(NOT_ENDED, NOT_KNOWN);
+    }
+
+    @Override
+    public void check(Findings findings) {
+        found.check("", (view, own) -> Site.of(view).forEach(site -> check(site, own)), findings);
+    }
+
+    private void check(Site site, Findings findings) {
+        if (targets.backends(site.target()).isEmpty()) {
+            return;
+        }
+        DataNode cores = site.config().at("connectivity-service");
+        Duration delay = cores.at("core-5g", "amf-endpoint").exists() ? ENDING : Duration.ZERO;
+        Set<String> unknown = new HashSet<>();
+        Set<String> lasting = new HashSet<>();
+        site.config().entries("sim-card").stream()
+                .filter(SessionAlarms::isWithdrawn)
+                .forEach(card -> unknown.add(card.text("sim-id")));
+        for (DataNode card : site.state().entries("sim-card")) {
+            unknown.remove(card.text("sim-id"));
+            if (card.text("session").equals("lasts")) {
+                lasting.add(card.text("sim-id"));
+            }
+        }
+        lasting.addAll(attached(site, unknown));
+        unknown.removeAll(lasting);
+
+        for (String id : lasting) {
+            DataNode card = site.config().entry("sim-card", "sim-id", id);
+            findings.raise(new Finding(
+                            NOT_ENDED.at(site.entry("sim-card", id)),
+                            Severity.MAJOR,
+                            "The SIM card " + id + " at " + site.name() + " " + loss(card)
+                                    + ", but its device is still on the network")
+                    .after(delay));
+        }
+        long deleted = site.state().at("sessions").number("without-card");
+        if (deleted > 0) {
+            findings.raise(new Finding(
+                            NOT_ENDED.at(site.resource()),
+                            Severity.MAJOR,
+                            "Devices with deleted SIM cards are still on the network at " + site.name() + ": "
+                                    + deleted)
+                    .after(delay));
+        }
+        boolean hasCore = Stream.of("core-4g", "core-5g")
+                .anyMatch(core -> cores.at(core, "endpoint").exists());
+        if (!unknown.isEmpty() && hasCore && !site.servedGroups().isEmpty()) {
+            findings.raise(new Finding(
+                            NOT_KNOWN.at(site.resource()),
+                            Severity.WARNING,
+                            "Devices with suspended, retired or disabled SIM cards may still be on the network at "
+                                    + site.name() + ". The core has not said that their sessions have ended.")
+                    .after(REPORTING));
+        }
+        Set<AlarmId> untold = unknown.stream()
+                .map(id -> NOT_ENDED.at(site.entry("sim-card", id)))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (hasCore && !site.state().at("sessions").exists()) {
+            untold.add(NOT_ENDED.at(site.resource()));
+        }
+        untold.removeIf(id -> !findings.isRaised(id));
+        if (!untold.isEmpty()) {
+            findings.keep(untold::contains);
+        }
+    }
+
+    /** Those of some cards whose devices are attached. An adapter that does not have a suspension yet reports nothing of the card. */
+    private static List<String> attached(Site site, Set<String> cards) {
+        return (cards.isEmpty() ? Stream.<DataNode>empty() : site.state().entries("device").stream())
+                .filter(device ->
+                        Set.of("Yes", "Idle").contains(device.at("state").text("connected")))
+                .map(device -> site.config()
+                        .entry("device", "device-id", device.text("device-id"))
+                        .text("sim-card"))
+                .filter(cards::contains)
+                .toList();
+    }
+
+    private static boolean isWithdrawn(DataNode card) {
+        String status = card.text("status");
+        return status.equals("suspended")
+                || status.equals("retired")
+                || (!Site.isEnabled(card) && !status.equals("in-stock"));
+    }
+
+    private static String loss(DataNode card) {
+        return switch (card.text("status")) {
+            case "suspended", "retired" -> "is " + card.text("status");
+            default -> Site.isEnabled(card) ? "has lost its service" : "is disabled";
+        };
+    }
+
+    @Override
+    public boolean isIdle() {
+        return true;
+    }
+}
