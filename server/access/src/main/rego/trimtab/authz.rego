@@ -43,17 +43,20 @@ granted := [{"role": held.role, "through": held.through, "rules": array.concat(a
 	action in permission.actions
 ]
 
-# Who has a role on some targets sees what the server says about them.
+# Who has a role on some targets sees what the server says about them, unless the role is for end users.
 own_entries("system", action) := [{"role": held.role, "through": held.through, "rules": [{"effect": "allow", "path": path}]} |
 	action in {"read", "subscribe"}
 	some held in held_roles
 	held.permissions != []
+	not hides_target(held.permissions)
 	some name in targets_of(held, action)
 	names_target(name)
 	path := concat("", ["/system/targets/target[name=", name, "]"])
 ]
 
 own_entries(target, _) := [] if target != "system"
+
+hides_target(all) if all[0].hides_target
 
 allowed(permission) := [{"effect": "allow", "path": path} | some path in permission.allow]
 
@@ -90,10 +93,12 @@ role_of_binding(binding) := object.union(
 	object.filter(binding, ["targets"]),
 )
 
-# A configured role cannot take the place of one that every server has.
+# A configured role cannot take the place of one that every server has. It does take that of a default role, which may be newer than it.
 permissions(role) := built_in if {
 	built_in := data.trimtab.roles[role]
-} else := input.roles[role]
+} else := configured if {
+	configured := input.roles[role]
+} else := data.trimtab.default_roles[role]
 
 in_scope(held, _) if not held.targets
 

@@ -238,3 +238,17 @@ test_configured_role_cannot_replace_one_that_every_server_has if {
 	configured(["reader"], [], role, "admin", "acme") == nothing
 	configured([], [{"name": "b", "role": "absent"}], role, "read", "acme") == nothing
 }
+
+test_device_owner_may_only_report_a_lost_device if {
+	ask(["device-owner@acme"], "call", "acme") == {{"effect": "allow", "path": "/site/device/report-lost"}}
+	ask(["device-owner@acme"], "call", "other") == nothing
+	every action in actions {
+		ask(["device-owner@acme"], action, "acme") == nothing
+		ask(["device-owner@acme"], action, "system") == nothing
+	}
+}
+
+test_configured_role_replaces_a_default_one if {
+	role := {"device-owner": [{"actions": ["read"], "allow": ["/"]}]}
+	configured(["device-owner"], [], role, "read", "acme") == everything
+}

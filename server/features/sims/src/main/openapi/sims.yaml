@@ -1,4 +1,4 @@
-# Import of SIM cards. A fragment of the API; see docs/contributing/add-an-endpoint.md.
+# Import of SIM cards, and the devices of end users. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets/{target}/sims/import:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -40,8 +40,62 @@ paths:
         '201': {description: Committed., content: *sim-import}
         '202': {description: Committed; a backend has not answered yet., content: *sim-import}
 
+  /api/v1/me/devices:
+    get:
+      operationId: listMyDevices
+      x-right: known
+      tags: [targets]
+      summary: List the devices that name you as their owner
+      description: It needs no right to read. It lists the devices that you may report lost, as the role device-owner allows.
+      responses:
+        <<: *read
+        '200':
+          description: At most 200 devices.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/MyDevices'}}
+  /api/v1/me/devices/{target}/{site}/{device}/report-lost:
+    parameters:
+      - {$ref: '#/components/parameters/target'}
+      - {name: site, in: path, required: true, schema: {type: string, maxLength: 63}}
+      - {name: device, in: path, required: true, schema: {type: string, maxLength: 63}}
+    post:
+      operationId: reportMyDeviceLost
+      x-right: guarded-change
+      tags: [targets]
+      summary: Suspend the SIM card of one of your devices
+      description: >-
+        The history names you. A card that is suspended or retired stays as it is. Any device that is not yours does not exist.
+        Locks, approval rules and Git can refuse the change.
+      responses:
+        <<: *read-one
+        '200':
+          description: The device. Its `session` says when it is off the network.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/MyDevice'}}
+        '409': {$ref: '#/components/responses/Conflict'}
+
 components:
   schemas:
+    MyDevices:
+      type: object
+      required: [devices, more, allowed]
+      properties:
+        devices: {type: array, items: {$ref: '#/components/schemas/MyDevice'}}
+        more: {type: boolean, description: Whether you own more devices than are listed.}
+        allowed: {type: boolean, description: Whether you have the right to report devices lost in any enterprise.}
+    MyDevice:
+      type: object
+      required: [target, site, device, name, card, checks]
+      properties:
+        target: {type: string}
+        site: {type: string}
+        device: {type: string}
+        name: {type: string}
+        card: {type: string, enum: [none, in-stock, active, disabled, suspended, retired]}
+        session: {type: string, enum: [ended, lasts], description: Of a card without service. Left out if the core does not tell.}
+        connected: {type: boolean, description: Whether the device is registered. Left out if the core does not tell.}
+        ready: {type: boolean, description: Whether all is set up for it to connect. Left out if the adapter does not tell.}
+        checks: {type: array, description: The names of the checks of its readiness that have failed., items: {type: string}}
     SimImport:
       allOf:
         - {$ref: '#/components/schemas/ApiChange'}

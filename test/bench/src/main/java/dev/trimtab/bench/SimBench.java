@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 final class SimBench {
 
     private static final int CARDS = 10_000;
+    private static final int PAGES = 1000;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     static final String TARGET = "/system/v1.0.x/system/system/targets/target/";
 
@@ -54,8 +56,53 @@ final class SimBench {
                     all / tenth,
                     "at most 12",
                     all <= 12 * tenth));
+            show.accept(ownersPage(rest));
             show.accept(send(rest));
         }
+    }
+
+    /** The target {@code second} has 100,000 devices by now. */
+    private static Row ownersPage(Clients rest) {
+        var _ = importInto(rest, "few", 100);
+        double few = pageMillis(rest, "few");
+        double many = pageMillis(rest, "second");
+        return new Row(
+                "sim.owner",
+                "an owner's devices among " + 10 * CARDS,
+                many,
+                "ms",
+                null,
+                "among 100",
+                many / few,
+                "at most 2",
+                many <= 2 * few);
+    }
+
+    /** The median time, after as many requests to warm up. */
+    private static double pageMillis(Clients rest, String target) {
+        String owner = "owner-" + target;
+        write(
+                rest,
+                "POST",
+                "/api/v1/service-accounts",
+                "{\"name\": \"%s\", \"groups\": [\"device-owner@%s\"]}".formatted(owner, target));
+        String token = rest.rest("POST", "/api/v1/service-accounts/" + owner + "/tokens", "{\"name\": \"bench\"}", "")
+                .body()
+                .path("token")
+                .asText();
+        write(
+                rest,
+                "PUT",
+                "/aether/v2.1.x/" + target + "/site/lab/device/sim-001010000000050/owner",
+                "\"" + owner + "\"");
+        double[] millis = new double[2 * PAGES];
+        for (int i = 0; i < millis.length; i++) {
+            long start = System.nanoTime();
+            var answer = rest.restWithToken(token, "GET", "/api/v1/me/devices", "");
+            millis[i] = (System.nanoTime() - start) / 1e6;
+            Preconditions.checkState(answer.body().path("devices").size() == 1, "the owner gets %s", answer);
+        }
+        return Arrays.stream(millis).skip(PAGES).sorted().toArray()[PAGES / 2];
     }
 
     /** Cards with devices in a group. */

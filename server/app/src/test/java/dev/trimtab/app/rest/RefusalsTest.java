@@ -223,6 +223,8 @@ final class RefusalsTest {
         "PUT,    /aether/v2.1.x/acme,                              403, 404",
         "PATCH,  /aether/v2.1.x/acme,                              403, 404",
         "DELETE, /aether/v2.1.x/acme,                              403, 404",
+        "GET,    /api/v1/me/devices,                               200, 200",
+        "POST,   /api/v1/me/devices/acme/berlin/a/report-lost,     404, 404",
         "GET,    /api/v1/me,                                       200, 200",
         "PUT,    /api/v1/me/password,                              400, 400",
         "GET,    /api/v1/rights?target=acme,                       200, 200",

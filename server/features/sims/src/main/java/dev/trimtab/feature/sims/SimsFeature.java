@@ -12,7 +12,7 @@ import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.BackendService;
 
-/** Imports the files of SIM card vendors into Aether's sites, and erases the keys of retired cards. */
+/** Imports the files of SIM card vendors into Aether's sites, erases the keys of retired cards, and lets owners report a device lost. */
 public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends) implements Feature {
 
     public SimsFeature(
@@ -33,6 +33,9 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     @Override
     public void routes(RestApi api) {
         api.routes().handle(SimsApi.IMPORT_SIM_CARDS, new SimImportResource(kernel.reads(), api.changes())::post);
+        var own = new MyDevicesResource(kernel);
+        api.routes().answer(SimsApi.LIST_MY_DEVICES, own::list);
+        api.routes().answer(SimsApi.REPORT_MY_DEVICE_LOST, own::reportLost);
     }
 
     @Override
