@@ -3,6 +3,7 @@ package dev.trimtab.queries.search;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,11 @@ import java.util.Map;
 /** Gathers places where a text was found, the best of them first. Not thread-safe. */
 final class Hits {
     private static final int TEXT_MAX = 200;
+    /** Of entries with one identifier, an object comes before the deeper ones that refer to it, such as a group's members. */
+    private static final Comparator<Found> NAMESAKES = Comparator.<Found>comparingInt(
+                    found -> found.path().elements().size())
+            .thenComparing(found -> found.path().elements().getLast().name());
+
     private final String lower;
     private final String upper;
     private final int limit;
@@ -68,6 +74,7 @@ final class Hits {
     }
 
     SearchResult result(boolean isWhole) {
+        requireNonNull(ranks.get(Found.Kind.IDENTIFIER)).getFirst().sort(NAMESAKES);
         List<Found> all = ranks.values().stream()
                 .flatMap(List::stream)
                 .flatMap(List::stream)
