@@ -76,7 +76,15 @@ public record Platform(
                 new PickService(base.plugins()),
                 changeSets,
                 changeRequests,
-                new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax()),
+                new Events(
+                        store,
+                        history,
+                        reads,
+                        targets,
+                        base.models(),
+                        changeSets,
+                        changeRequests,
+                        base.eventStreamsMax()),
                 new Workflows(ofWorkflows, base.models(), base.authorizer()),
                 new BackendService(base.backends(), reads, transactions));
     }

@@ -36,6 +36,8 @@ final class EventJson {
             case Event.ModelGone _ -> "model-gone";
             case Event.ChangeSetChanged _ -> "change-set";
             case Event.ChangeSetGone _ -> "change-set-gone";
+            case Event.RequestChanged _ -> "change-request";
+            case Event.RequestGone _ -> "change-request-gone";
             case Event.Ready _ -> "ready";
         };
     }
@@ -81,6 +83,9 @@ final class EventJson {
             case Event.ModelGone(var model) -> model(model);
             case Event.ChangeSetChanged(var set) -> ChangeSetJson.summary(set).toJson();
             case Event.ChangeSetGone(String id) -> Json.object().put("id", id);
+            case Event.RequestChanged(String id, String status) ->
+                Json.object().put("id", id).put("status", status);
+            case Event.RequestGone(String id) -> Json.object().put("id", id);
             case Event.Ready(long transaction) -> Json.object().put("transaction", transaction);
         };
     }

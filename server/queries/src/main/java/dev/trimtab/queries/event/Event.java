@@ -53,6 +53,12 @@ public sealed interface Event {
     /** A change set of the principal was committed or discarded, or has expired. */
     record ChangeSetGone(String id) implements Event {}
 
+    /** A change request that the principal may see is new, or has another decision or status. */
+    record RequestChanged(String id, String status) implements Event {}
+
+    /** Such a request was removed. */
+    record RequestGone(String id) implements Event {}
+
     /** The initial state is complete. The events that follow are changes after {@code transaction}. */
     record Ready(long transaction) implements Event {}
 }

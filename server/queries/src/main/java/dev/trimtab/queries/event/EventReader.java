@@ -27,6 +27,7 @@ public final class EventReader implements AutoCloseable {
     private final Reports reports;
     private final AlarmChanges alarms;
     private final Drafts drafts;
+    private final Requests requests;
     private final RecentResults answers;
     private final History history;
     private final Principal principal;
@@ -52,6 +53,7 @@ public final class EventReader implements AutoCloseable {
         this.reports = new Reports(sources.reads(), principal);
         this.alarms = new AlarmChanges(sources, principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
+        this.requests = new Requests(sources, principal);
         this.answers = new RecentResults(sources.history().outcomes());
         this.history = sources.history();
         this.principal = principal;
@@ -84,6 +86,7 @@ public final class EventReader implements AutoCloseable {
         reports.news(events);
         alarms.news(events);
         drafts.news(events);
+        requests.news(events);
         List<Event> transactions = new ArrayList<>();
         readLog(events, transactions);
         if (!begun) {

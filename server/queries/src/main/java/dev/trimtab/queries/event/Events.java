@@ -1,5 +1,6 @@
 package dev.trimtab.queries.event;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Multiset;
@@ -11,6 +12,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -19,6 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Gives readers of events, a bounded number at a time. Thread-safe. */
 public final class Events {
     private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration REQUESTS_KEPT = Duration.ofMillis(500);
     /** The last quarter of the readers is for subjects that have fewer than so many. */
     private static final int RESERVED_EACH = 2;
 
@@ -35,9 +38,19 @@ public final class Events {
             Targets targets,
             Models models,
             ChangeSets changeSets,
+            ChangeRequests requests,
             int readersMax) {
         this.sources = new EventSources(
-                store, history, reads, targets, models, changeSets, new ReentrantLock(), Interners.newWeakInterner());
+                store,
+                history,
+                reads,
+                targets,
+                models,
+                changeSets,
+                requests,
+                Suppliers.memoizeWithExpiration(requests::versions, REQUESTS_KEPT),
+                new ReentrantLock(),
+                Interners.newWeakInterner());
         this.readersMax = readersMax;
     }
 

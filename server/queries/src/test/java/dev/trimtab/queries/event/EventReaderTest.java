@@ -3,6 +3,7 @@ package dev.trimtab.queries.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -21,6 +22,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSet;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import java.time.Clock;
@@ -29,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,6 +53,7 @@ final class EventReaderTest {
 
     private TestServer server;
     private ChangeSets changeSets;
+    private ChangeRequests requests;
     private Events events;
 
     @BeforeEach
@@ -62,7 +66,16 @@ final class EventReaderTest {
         var history = new History(server.store(), server.targets(), server.models(), EventReaderTest::access);
         var reads = new ReadService(server.targets(), EventReaderTest::access);
         changeSets = new ChangeSets(server.store(), server.service(), reads, Clock.systemUTC());
-        events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, 3);
+        var kernel = new Kernel(
+                server.store(),
+                server.models(),
+                server.targets(),
+                EventReaderTest::access,
+                server.service(),
+                reads,
+                Clock.systemUTC());
+        requests = new ChangeRequests(kernel, changeSets, _ -> Optional.empty(), _ -> {});
+        events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, requests, 3);
         add(OPEN);
         add(HIDDEN);
     }
@@ -335,7 +348,8 @@ final class EventReaderTest {
     void aFewUsersCannotTakeAllReaders() {
         var history = new History(server.store(), server.targets(), server.models(), EventReaderTest::access);
         var reads = new ReadService(server.targets(), EventReaderTest::access);
-        events = new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, 40);
+        events =
+                new Events(server.store(), history, reads, server.targets(), server.models(), changeSets, requests, 40);
         List<EventReader> readers = new ArrayList<>();
         Map<String, Integer> shares = new TreeMap<>(Map.of("a", 20, "b", 10, "c", 2, "d", 2));
 

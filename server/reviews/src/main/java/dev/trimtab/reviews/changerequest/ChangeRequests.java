@@ -148,7 +148,19 @@ public final class ChangeRequests {
     }
 
     public View require(Principal principal, String id) {
-        return requests.find(id).flatMap(one -> access.view(principal, one)).orElseThrow(() -> notFound(id));
+        return find(principal, id).orElseThrow(() -> notFound(id));
+    }
+
+    public Optional<View> find(Principal principal, String id) {
+        return requests.find(id).flatMap(one -> access.view(principal, one));
+    }
+
+    /** The ids of all requests, each with a text that changes with its decisions and its status. Asks for no right. */
+    public Map<String, String> versions() {
+        Map<String, String> versions = new HashMap<>();
+        requests.all()
+                .forEach(one -> versions.put(one.request().id(), one.record().version() + " " + one.status()));
+        return versions;
     }
 
     /** The difference, with secrets masked. Its author is not told whether a guess was right. */
