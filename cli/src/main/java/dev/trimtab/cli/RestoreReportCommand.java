@@ -65,7 +65,7 @@ final class RestoreReportCommand {
                 .add("");
         lines.addIf(report.paused().isEmpty(), "nothing is paused");
         report.paused().forEach(one -> lines.add("paused: {}", one.detail()).addEach("  {}", choices(one)));
-        lines.addIf(report.backends().isEmpty(), "every backend is in sync");
+        lines.addIf(report.backends().isEmpty(), "no backend differs from the restored configuration");
         for (RestoredBackendDto one : report.backends()) {
             lines.add("").add("{} is {}{}", one.target(), one.sync(), Plain.part(": {}", one.message()));
             DriftDto drift = one.drift();

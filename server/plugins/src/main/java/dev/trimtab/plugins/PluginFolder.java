@@ -151,7 +151,7 @@ public final class PluginFolder implements Controller {
                 seen.remove(name);
                 report.accept(name);
                 models.drop(name);
-                log.atInfo().addKeyValue("file", name).log("a file of the plugin folder is gone");
+                log.atInfo().addKeyValue("file", name).log("plugin file was removed");
             }
         }
     }
@@ -177,7 +177,7 @@ public final class PluginFolder implements Controller {
                 take(file, name, stamp);
             }
         } catch (IOException e) {
-            log.atDebug().addKeyValue("file", name).setCause(e).log("a file of the plugin folder vanishes");
+            log.atDebug().addKeyValue("file", name).setCause(e).log("plugin file was removed while it was read");
         }
     }
 
@@ -186,14 +186,14 @@ public final class PluginFolder implements Controller {
         try {
             models.take(file);
             report.accept(name);
-            log.atInfo().addKeyValue("file", name).log("a file of the plugin folder brings its models");
+            log.atInfo().addKeyValue("file", name).log("models loaded from a plugin file");
         } catch (RefusedFileException e) {
             if (stamp.equals(Stamp.of(YangBundle.contentOf(file)))) {
                 report.refuse(name, String.valueOf(e.getMessage()));
                 log.atWarn()
                         .addKeyValue("file", name)
                         .addKeyValue("reason", e.getMessage())
-                        .log("a file of the plugin folder brings no model");
+                        .log("plugin file has no model that can be used");
             }
         } catch (TargetLockedException e) {
             seen.remove(name);
@@ -209,7 +209,7 @@ public final class PluginFolder implements Controller {
                     .addKeyValue("file", name)
                     .addKeyValue("reference", failure.reference())
                     .setCause(e)
-                    .log("a file of the plugin folder cannot be loaded");
+                    .log("plugin file cannot be loaded");
         }
     }
 
@@ -219,7 +219,7 @@ public final class PluginFolder implements Controller {
         try {
             watch.close();
         } catch (IOException e) {
-            log.atWarn().setCause(e).log("the watch of the plugin folder does not close");
+            log.atWarn().setCause(e).log("cannot stop watching the plugin folder");
         }
         models.close();
     }

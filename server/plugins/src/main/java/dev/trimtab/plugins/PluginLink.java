@@ -76,7 +76,7 @@ final class PluginLink implements Plugin {
         known = description;
         present = channel;
         report.show(id(), PluginStatus.CONNECTED, "");
-        log.atInfo().addKeyValue("model", id()).addKeyValue("plugin", name).log("the plugin of a model is there");
+        log.atInfo().addKeyValue("model", id()).addKeyValue("plugin", name).log("model plugin connected");
     }
 
     /** The plugin is away. */
@@ -92,7 +92,7 @@ final class PluginLink implements Plugin {
                     .addKeyValue("model", id())
                     .addKeyValue("plugin", name)
                     .addKeyValue("reason", reason)
-                    .log("the plugin of a model is away; its targets are read-only");
+                    .log("model plugin does not answer; its targets are read-only until it is back");
         }
     }
 

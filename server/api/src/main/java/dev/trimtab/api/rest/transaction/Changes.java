@@ -153,7 +153,7 @@ public final class Changes {
                         .isComplete()) {
             return result.withNotices(result.notices()
                     .withWarning("undo-if-refused has ended with the wait. If a backend refuses transaction "
-                            + result.index() + " later, it is not undone"));
+                            + result.index() + " later, the transaction stays, and you have to undo it yourself"));
         }
         return result;
     }
