@@ -24,7 +24,7 @@ define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
 define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
 define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
 define_check browser 'the portal in a browser' .tools/bin/chromium portal/test/browser.sh
-journeys='journeys setup services open5gs' # each has its own server
+journeys='journeys setup services open5gs enterprise' # each has its own server
 define_check browser-journeys 'the long journeys of "browser"' .tools/bin/chromium "portal/test/browser.sh $journeys"
 define_check browser-pages 'the rest of "browser"' .tools/bin/chromium "portal/test/browser.sh --except $journeys"
 define_check browser-short 'the part of "browser" that signs in, edits and commits' .tools/bin/chromium 'portal/test/browser.sh portal'

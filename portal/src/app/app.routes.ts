@@ -1,5 +1,6 @@
 import { Routes } from '@angular/router';
 import { extensionRoutes } from './extensions';
+import { mayStart } from './frame/audience';
 import { Frame } from './frame/frame';
 import { mustBeSignedIn } from './frame/must-be-signed-in';
 
@@ -11,7 +12,7 @@ export const routes: Routes = [
     component: Frame,
     canActivate: [mustBeSignedIn],
     children: [
-      { path: '', pathMatch: 'full', title: 'Start', loadComponent: () => import('./pages/start/start').then(m => m.StartPage) },
+      { path: '', pathMatch: 'full', title: 'Start', canActivate: [mayStart], loadComponent: () => import('./pages/start/start').then(m => m.StartPage) },
       { path: 'targets', title: 'Targets', loadComponent: () => import('./pages/targets/targets').then(m => m.TargetsPage) },
       { path: 'new-target', title: 'New target', loadComponent: () => import('./pages/targets/new-target').then(m => m.NewTarget) },
       { path: 'add-routers', title: 'Add routers', loadComponent: () => import('./pages/routers/add-routers').then(m => m.AddRouters) },

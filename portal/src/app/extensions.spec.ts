@@ -125,7 +125,7 @@ const OWN: Record<string, string[]> = {
     'route services/:service/order',
     'route services/:service/edit',
   ],
-  sims: ['route targets/:target/sims/import', "view Import a vendor's file"],
+  sims: ['route targets/:target/sims/import', 'route my-devices', "view Import a vendor's file"],
   telemetry: [
     'menu Dials',
     'search /system/telemetry/dial',

@@ -31,6 +31,7 @@ const PAGES = {
   history: undefined,
   [`history?target=acme&path=${SLICE}`]: undefined,
   'history/2?undo=true': undefined,
+  'my-devices': undefined,
   services: undefined,
   rollouts: undefined,
   workflows: undefined,

@@ -103,7 +103,12 @@ it('orders an instance with nested lists, whose devices and ports are picked', a
   await addEntry(page, 'endpoint', async dialog => {
     await dialog.getByLabel('ID', { exact: true }).fill('hq');
     await dialog.getByRole('combobox', { name: 'Router' }).click();
+    await page.getByRole('option', { name: 'r1' }).click();
+    await dialog.getByRole('combobox', { name: 'Port' }).click();
+    await page.getByRole('option', { name: 'ge-1' }).click();
+    await dialog.getByRole('combobox', { name: 'Router' }).fill('r2');
     await page.getByRole('option', { name: 'r2' }).click();
+    await page.waitForFunction(port => !port.value, await dialog.getByRole('combobox', { name: 'Port' }).elementHandle());
     await dialog.getByRole('combobox', { name: 'Port' }).click();
     await page.getByRole('option', { name: 'xe-2' }).waitFor();
     assert.equal(await page.getByRole('option', { name: 'ge-1' }).count(), 0);

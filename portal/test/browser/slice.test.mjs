@@ -97,7 +97,7 @@ it('shows on the first page what is not measured, and counts a shared user plane
   const page = await portal.signedIn('');
   const figure = name => page.getByRole('listitem').filter({ hasText: 'works' }).getByRole('group', { name }).last();
   await figure('Cells up').getByText('1 not known').waitFor();
-  await figure('Uplink').getByText('No dial measures it.').waitFor();
+  await figure('Uplink').getByText('Measuring is not set up.').waitFor();
 
   const prometheus = createServer((request, response) => {
     const now = Math.floor(Date.now() / 1000);

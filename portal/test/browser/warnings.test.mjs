@@ -55,7 +55,7 @@ describe('a change that takes the limits from another slice', () => {
     const { transaction } = await commit(useUpf('upf-fleet'));
     const page = await portal.signedIn(`history/${transaction}`);
     await page.getByRole('button', { name: /^Undo/ }).click();
-    await assertWarns(page, 'Bandwidth, Uplink. Enforced instead: no limit', 'Undo it now');
+    await assertWarns(page, 'Bandwidth, Uplink. What applies instead: no limit', 'Undo it now');
     assert.equal(await page.getByRole('button', { name: /^Undo/ }).count(), 1);
 
     const rule = { target: ['works'], path: ['/site/slice'], 'approver-group': ['board'] };
@@ -68,7 +68,7 @@ describe('a change that takes the limits from another slice', () => {
 
     await page.getByRole('button', { name: 'Request approval' }).click();
     await page.waitForURL(/approvals\/./);
-    await assertWarns(page, 'Downlink. Enforced instead: no limit', 'Withdraw');
+    await assertWarns(page, 'Downlink. What applies instead: no limit', 'Withdraw');
     await page.getByRole('button', { name: 'Withdraw' }).click();
     await page.waitForURL(/changes$/);
   });

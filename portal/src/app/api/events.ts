@@ -2,7 +2,7 @@ import { DestroyRef, inject, Injectable } from '@angular/core';
 import { takeUntilDestroyed } from '@angular/core/rxjs-interop';
 import { filter, Subject, throttleTime } from 'rxjs';
 
-const NAMES = ['transaction', 'answer', 'target', 'target-gone', 'model', 'model-gone', 'change-set', 'change-set-gone', 'missed'] as const;
+const NAMES = ['transaction', 'answer', 'target', 'target-gone', 'model', 'model-gone', 'change-set', 'change-set-gone', 'change-request', 'change-request-gone', 'missed'] as const;
 
 /** Until the next try after the server has refused the stream, such as while it starts. */
 const PAUSE = 5000;

@@ -30,6 +30,7 @@ const BUILT_IN: Role[] = [
   { name: 'operator', description: 'See and change targets, and undo changes. See the settings of the server.', isBuiltIn: true },
   { name: 'reader', description: 'See targets, without the identities of subscribers.', isBuiltIn: true },
   { name: 'auditor', description: 'The same, and see who may do what, and who did what.', isBuiltIn: true },
+  { name: 'device-owner', description: 'See only their own devices, and report one lost.', isBuiltIn: true },
 ];
 
 /** What people may be allowed to do, and who is. */
@@ -40,7 +41,8 @@ export class Roles {
   /** Those that every server has first. */
   async list(signal?: AbortSignal): Promise<Role[]> {
     const { entries } = await this.configurations.list<Partial<Role> & { name: string }>(SYSTEM, ROLES, { fields: 'name,description' }, signal);
-    return [...BUILT_IN, ...entries.map(({ name, description = '' }) => ({ name, description, isBuiltIn: false }))];
+    const builtIn = BUILT_IN.filter(role => !entries.some(({ name }) => name === role.name)); // device-owner may be the name of a custom role
+    return [...builtIn, ...entries.map(({ name, description = '' }) => ({ name, description, isBuiltIn: false }))];
   }
 
   async bindings(signal?: AbortSignal): Promise<Binding[]> {

@@ -23,7 +23,7 @@ import { Hint } from '../model/schema';
   template: `
     <input
       #text class="input" autocomplete="off" [id]="id()" [placeholder]="placeholder()" [attr.aria-invalid]="touched() && invalid()"
-      [value]="value()" [matAutocomplete]="list" (focus)="prefix.set(''); visits.set(visits() + 1)" (input)="type(text.value)" (blur)="touch.emit()"
+      [value]="value()" [matAutocomplete]="list" (focus)="prefix.set(''); visits.set(visits() + 1)" (input)="type(text.value)" (blur)="touch.emit(); hint()?.settled?.()"
     />
     <mat-autocomplete #list="matAutocomplete" hideSingleSelectionIndicator [displayWith]="textOf" (optionSelected)="choose($event.option.value)">
       @for (pick of shown()?.values; track pick.value) {
@@ -112,6 +112,7 @@ export class PickControl implements FormValueControl<string> {
     if (value === undefined) return;
     this.value.set(value);
     this.picked.emit(value);
+    this.hint()?.settled?.();
   }
 
   private async create(source: Source): Promise<string | undefined> {

@@ -41,7 +41,7 @@ export class Attention {
   );
   readonly waiting = new Poll(
     signal => this.waitingFor(signal),
-    () => (this.isShown ? 4000 : 10_000),
+    () => (this.isShown ? 4000 : 30_000),
     PATIENCE,
   );
   readonly waitingCount = computed(() => this.waiting.value() && Object.values(this.waiting.value()!).flat().length);

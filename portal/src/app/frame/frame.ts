@@ -7,6 +7,8 @@ import { Rights } from '../api/rights';
 import { SYSTEM } from '../api/targets';
 import { Icon } from '../ui/icon';
 import { ProblemNote } from '../ui/problem-note';
+import { Attention } from './attention';
+import { Audience } from './audience';
 import { BasketButton } from './basket-button';
 import { ConnectionNote } from './connection-note';
 import { Menu } from './menu';
@@ -25,12 +27,15 @@ import { Upgrade } from './upgrade';
 })
 export class Frame {
   protected readonly menuIsOpen = signal(false);
+  protected readonly audience = inject(Audience);
   protected readonly upgrade = inject(Upgrade);
   private readonly main = viewChild.required<ElementRef<HTMLElement>>('main');
 
   constructor() {
     const rights = inject(Rights);
     inject(Events).on(isAbout(SYSTEM), () => rights.forget());
+    const { waiting } = inject(Attention);
+    inject(Events).on(({ name }) => name.startsWith('change-request'), () => void waiting.now());
     const router = inject(Router);
     const page = () => pageOf(router.parseUrl(router.url));
     router.events

@@ -1,3 +1,4 @@
+import { NgTemplateOutlet } from '@angular/common';
 import { Component, computed, effect, inject, linkedSignal, resource } from '@angular/core';
 import { IsActiveMatchOptions, RouterLink, RouterLinkActive } from '@angular/router';
 import { Configurations } from '../api/configurations';
@@ -8,13 +9,14 @@ import { openCount } from '../model/alarms';
 import { MainList, mainLists } from '../model/main-lists';
 import { entryTitle } from '../model/names';
 import { nameOf } from '../model/objects';
-import { entryOf, formatPath, isEntry, Path } from '../model/path';
+import { entryOf, formatPath, isEntry, Path, schemaPath } from '../model/path';
 import { keysOf, Schema } from '../model/schema';
 import { Icon } from '../ui/icon';
-import { EXTENSIONS, View } from '../ui/extension';
+import { EXTENSIONS, Page, View } from '../ui/extension';
 import { pageOf } from '../ui/place-link';
 import { renewal } from '../ui/renewal';
 import { Attention } from './attention';
+import { Audience } from './audience';
 import { Pages } from './pages';
 import { At, Place } from './place';
 
@@ -29,7 +31,7 @@ interface Section {
 /** The general pages, of which only the daily ones begin unfolded. Beside them, the main lists of the page's target. */
 @Component({
   selector: 'tt-menu',
-  imports: [Icon, RouterLink, RouterLinkActive],
+  imports: [Icon, NgTemplateOutlet, RouterLink, RouterLinkActive],
   templateUrl: './menu.html',
   styleUrl: './menu.scss',
 })
@@ -41,6 +43,7 @@ export class Menu {
   private readonly pages = inject(Pages);
   private readonly extensions = inject(EXTENSIONS);
   private readonly attention = inject(Attention);
+  private readonly audience = inject(Audience);
 
   /** What needs somebody, by the link of the page that has it. */
   protected readonly needs = computed(() => {
@@ -54,12 +57,16 @@ export class Menu {
   protected readonly groups = computed(() =>
     this.pages.groups().map(({ name, pages }) => ({
       name,
-      pages: pages.filter(page => !page.isUnlisted).map(page => ({ ...page, match: ['/', '/targets'].includes(page.link) ? SAME_PATH : { exact: false } })),
+      pages: pages.filter(page => this.isListed(page)).map(page => ({ ...page, match: ['/', '/targets'].includes(page.link) ? SAME_PATH : { exact: false } })),
     })),
   );
 
-  protected readonly target = computed(() => this.place.at()?.target);
-  protected readonly hasTarget = computed(() => this.place.isShown() && this.target() !== SYSTEM && !this.model.error());
+  /** A short menu stays with the person's own targets. */
+  protected readonly target = computed(() => {
+    const [shown, own] = [this.place.at()?.target, this.audience.own()?.targets];
+    return !own || own.includes(shown ?? '') ? shown : own[0];
+  });
+  protected readonly hasTarget = computed(() => !this.audience.own() && this.place.isShown() && this.target() !== SYSTEM && !this.model.error());
   private readonly model = resource({
     params: () => this.target(),
     loader: async ({ params: target, abortSignal }) => {
@@ -107,6 +114,26 @@ export class Menu {
     }));
   });
 
+  /** The short menu: the model's daily lists, the pages that have something for this person, and the other lists. */
+  protected readonly own = computed(() => {
+    const own = this.audience.own();
+    if (!own) return undefined;
+    const all = this.sections().flatMap(section => section.lists);
+    const lists = own.lists.flatMap(path => all.filter(list => schemaPath(list.path) === path));
+    const more = all.filter(list => !lists.includes(list));
+    const [start, ...others] = this.groups()[0].pages;
+    const isTheirs = ({ link }: Page) =>
+      link === '/history' || this.audience.filled().includes(link) || !!this.needs()[link] || (link === '/targets' && own.targets.length > 1);
+    return {
+      places: this.sections(),
+      overview: { ...start, name: 'Overview' },
+      lists,
+      pages: others.filter(isTheirs),
+      more,
+      isInMore: more.some(list => list.isActive),
+    };
+  });
+
   constructor() {
     inject(Events).on(event => isAbout(this.target() ?? '')(event), renewal(this.counts));
     effect(() => {
@@ -116,6 +143,11 @@ export class Menu {
       ]);
       this.pages.ofTarget.set(pages);
     });
+  }
+
+  private isListed({ link, isUnlisted }: Page): boolean {
+    const home = this.audience.home();
+    return home ? link === home : !isUnlisted || this.audience.filled().includes(link);
   }
 
   private viewsAt(path: Path): View[] {
@@ -135,7 +167,7 @@ export class Menu {
     const shown = names(this.place.at()?.path ?? []);
     const covers = (path: Path) => names(path).every((name, index) => name === shown[index]);
     const innermost = this.known().flatMap(section => section.lists).filter(({ path }) => covers(path)).sort((a, b) => b.path.length - a.path.length)[0];
-    return !this.place.isView() && innermost?.path === list;
+    return this.place.isShown() && !this.place.isView() && innermost?.path === list;
   }
 }
 

@@ -10,6 +10,8 @@ import { nameOf } from '../model/objects';
 import { EXTENSIONS, MenuEntry, Page } from '../ui/extension';
 import { Place } from './place';
 
+type Listed = Omit<MenuEntry, 'group'>;
+
 const SETTINGS_MAX = 1000;
 /** Each model that is searched is a request. */
 const MODELS_MAX = 8;
@@ -70,13 +72,13 @@ export class Pages {
   readonly ofTarget = signal<Page[]>([]);
 
   /** Pages that are about no target; a new one is entered here, or in the `menu` of its feature. */
-  readonly groups = computed<{ name: string; pages: Page[] }[]>(() =>
+  readonly groups = computed<{ name: string; pages: Listed[] }[]>(() =>
     [
       this.group('Operate', [
         { name: 'Start', link: '/', words: this.session.has('alarms') ? 'home alarms status' : 'home status', rank: 10 },
         { name: 'Targets', link: '/targets', rank: 20 },
         { name: 'Ask', link: '/ask', words: 'question query report', rank: 25 },
-        { name: 'Workflows', link: '/workflows', rank: 40 },
+        { name: 'Workflows', link: '/workflows', rank: 40, lists: '/api/v1/workflow-instances?limit=1' },
         { name: 'History', link: '/history', words: 'transactions undo rollback' },
         { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
         { name: 'Your sessions', link: '/sessions', isUnlisted: true },
@@ -104,7 +106,7 @@ export class Pages {
     ].filter(group => group !== false),
   );
 
-  private group(name: MenuEntry['group'], pages: Omit<MenuEntry, 'group'>[]): { name: string; pages: Page[] } {
+  private group(name: MenuEntry['group'], pages: Listed[]): { name: string; pages: Listed[] } {
     const added = this.extensions.flatMap(({ menu = [] }) => menu).filter(({ group }) => group === name);
     return { name, pages: [...pages, ...added].sort((one, other) => (one.rank ?? 100) - (other.rank ?? 100)) };
   }

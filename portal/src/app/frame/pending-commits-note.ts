@@ -35,7 +35,7 @@ const DAY_SECONDS = 86_400;
       <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
         <div class="row">
           <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
-            commit.problem ? 'is not undone' : 'undone in ' + left(commit)
+            commit.problem ? 'the undo has failed' : 'undone in ' + left(commit)
           }}</tt-pill>
           <span class="grow">
             @if (commit.transaction) {

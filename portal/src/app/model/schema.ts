@@ -107,6 +107,8 @@ export interface Hint {
   pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | 'supplied' | PathKind;
   /** For `supplied`, which only pages set: the values with a text in them. */
   values?: (text: string) => Promise<{ value: string }[]>;
+  /** For `supplied`: called when somebody has chosen a value, or has left the field. */
+  settled?: () => void;
   /** For `supplied`: why there are none. */
   note?: () => string | undefined;
   'pick-of'?: string;

@@ -1,6 +1,7 @@
 import { InjectionToken, Type } from '@angular/core';
 import { Routes } from '@angular/router';
 import type { Approval } from '../api/approvals';
+import type { Http } from '../api/http';
 import { SYSTEM } from '../api/targets';
 import type { HintIcon } from '../model/schema';
 import type { WaitingItem } from './waiting-item';
@@ -18,6 +19,12 @@ export interface Extension {
   entryViews?: View[];
   cards?: Card[];
   importers?: Importer[];
+  /** The lists of `model` that make up the menu of people who have no other targets, as paths without keys. */
+  ownMenu?: string[];
+  /** The targets that people reach through its own pages, so that they need no list of targets for them. */
+  presents?: (http: Http) => Promise<string[]>;
+  /** The first page of a person who may read no target, if it has one for them. */
+  home?: (http: Http) => Promise<string | undefined>;
   /** Selects its own from the change requests that wait for this person. */
   waiting?: (requests: Approval[]) => WaitingItem[];
 }
@@ -40,6 +47,8 @@ export interface MenuEntry extends Page {
   group: 'Operate' | 'Who may do what' | 'This server';
   /** Its position in the group, from 1 to 99. Entries without a rank come last. */
   rank?: number;
+  /** The URL of what the page lists. A short menu has the page while that list has entries, and so does any menu if the page is unlisted. */
+  lists?: string;
 }
 
 /** A page that shows a model in a way that its schema alone does not give. */
@@ -65,6 +74,7 @@ export type Slot =
   | 'figure' // the sum of a measured leaf; inputs `target`, `title`, and `path` as text
   | 'node-top' // inputs `target` and `path`
   | 'node-values' // above a node's values; the same inputs
+  | 'selection' // below the buttons for the ticked entries of a list; inputs `target` and `entries`
   | 'field' // below a field, for administrators; input `spot`
   | 'commit' // below the button that commits the basket; inputs `comment`, `isReady`, and the page's `attempt`
   | 'transaction'; // input `transaction`

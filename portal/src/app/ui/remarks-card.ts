@@ -10,7 +10,7 @@ import { Pill, Tone } from './pill';
 export const REMARK_WORDS: Record<Remark['status'], { tone: Tone; text: string }> = {
   refused: { tone: 'bad', text: 'refused' },
   'not-sent': { tone: 'waiting', text: 'not sent' },
-  differs: { tone: 'waiting', text: 'enforced differently' },
+  differs: { tone: 'waiting', text: 'works differently' },
   'not-needed': { tone: 'neutral', text: 'not sent' },
 };
 

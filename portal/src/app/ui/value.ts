@@ -4,11 +4,12 @@ import { referenced } from '../model/references';
 import { Schema } from '../model/schema';
 import { hasLines, shown } from '../model/values';
 import { PlaceLink } from './place-link';
+import { UrlText } from './url-text';
 
 /** A value as people read it: with its unit, softer where it is the default, as a link where it refers to something, and with its lines. */
 @Component({
   selector: 'tt-value',
-  imports: [PlaceLink],
+  imports: [PlaceLink, UrlText],
   template: `
     @for (item of items(); track $index) {
       @if (!$first) {<span>, </span>}
@@ -17,7 +18,7 @@ import { PlaceLink } from './place-link';
       } @else if (item.hasLines) {
         <pre>{{ item.text }}</pre>
       } @else {
-        <span [class.soft]="isDefault()" [title]="isDefault() ? 'The default' : ''">{{ item.text }}</span>
+        <span [class.soft]="isDefault()" [title]="isDefault() ? 'The default' : ''">@if (item.text.includes('://')) {<tt-url-text [text]="item.text" />} @else {<ng-container>{{ item.text }}</ng-container>}</span>
       }
     }
   `,

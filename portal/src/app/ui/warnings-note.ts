@@ -87,7 +87,7 @@ export class WarningsNote {
       more: all.length - SHOWN_MAX,
       values: all.slice(0, SHOWN_MAX).map(({ target, path, enforced }) => {
         const place = named(target, parsePath(path), this.known.value()?.get(kind({ target, path })));
-        return { ...place, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `. Enforced instead: ${readable(enforced)}` : '') };
+        return { ...place, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `. What applies instead: ${readable(enforced)}` : '') };
       }),
     })),
   );

@@ -1,6 +1,7 @@
 import { Component, computed, inject, input, resource, signal, viewChild } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Approvals, approvers } from '@portal/api/approvals';
+import { Events, isAbout } from '@portal/api/events';
 import { Session } from '@portal/api/session';
 import { editsOf } from '@portal/api/transactions';
 import { Basket } from '@portal/api/basket';
@@ -13,7 +14,7 @@ import { EffectsNote } from '@portal/ui/effects-note';
 import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
-import { refresh } from '@portal/ui/refresh';
+import { renewal } from '@portal/ui/renewal';
 import { WarningsNote } from '@portal/ui/warnings-note';
 import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
 
@@ -55,10 +56,14 @@ export class ApprovalPage {
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
   constructor() {
-    // For whoever can commit a proposal, each read is a dry run.
-    const isCostly = () => this.isProposal() && this.mayCommit();
-    refresh(() => isCostly() || this.request.reload());
-    refresh(() => isCostly() && this.request.reload(), 20_000);
+    // A transaction can change the request's warnings and effects.
+    inject(Events).on(
+      event =>
+        event.name.startsWith('change-request')
+          ? event.data['id'] === this.id()
+          : event.name === 'transaction' && !!this.shown()?.targets.some(target => isAbout(target)(event)),
+      renewal(this.request),
+    );
   }
 
   protected approve(): Promise<void> {

@@ -1,12 +1,13 @@
 import { Component, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Approvals } from '@portal/api/approvals';
+import { Events } from '@portal/api/events';
 import { Ago } from '@portal/ui/ago';
 import { Empty } from '@portal/ui/empty';
 import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
-import { refresh } from '@portal/ui/refresh';
+import { renewal } from '@portal/ui/renewal';
 import { STATUS } from './words';
 import { AddSetting } from '@portal/ui/add-setting';
 import { RulesCard } from './rules-card';
@@ -72,6 +73,6 @@ export class ApprovalsPage {
   protected readonly shown = latest(this.all);
 
   constructor() {
-    refresh(() => this.all.reload());
+    inject(Events).on(({ name }) => name.startsWith('change-request'), renewal(this.all));
   }
 }

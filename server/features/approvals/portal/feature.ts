@@ -6,6 +6,15 @@ export const FEATURE: Extension = {
     { path: 'approvals', title: 'Approvals', loadComponent: () => import('./approvals').then(m => m.ApprovalsPage) },
     { path: 'approvals/:id', title: 'Request for approval', loadComponent: () => import('./approval').then(m => m.ApprovalPage) },
   ],
-  menu: [{ group: 'Operate', rank: 50, name: 'Approvals', link: '/approvals', words: 'approve requests second person four eyes' }],
+  menu: [
+    {
+      group: 'Operate',
+      rank: 50,
+      name: 'Approvals',
+      link: '/approvals',
+      lists: '/api/v1/approvals',
+      words: 'approve requests second person four eyes',
+    },
+  ],
   waiting: requests => requests.filter(one => one.committer !== 'reviewer').map(one => ofRequest(one, ['/approvals', one.id])),
 };

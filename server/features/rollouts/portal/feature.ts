@@ -11,7 +11,7 @@ export const FEATURE: Extension = {
     { path: 'targets/:target/rollouts', ...list },
     { path: 'targets/:target/rollouts/:id', ...one },
   ],
-  menu: [{ name: 'Rollouts', link: '/rollouts', group: 'Operate', rank: 35, words: 'waves templates' }],
+  menu: [{ name: 'Rollouts', link: '/rollouts', lists: '/api/v1/rollouts', group: 'Operate', rank: 35, words: 'waves templates' }],
   model: 'lifecycle',
   targetViews: [{ name: 'Rollouts', icon: 'steps', route: ['rollouts'] }],
   cards: [

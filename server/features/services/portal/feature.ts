@@ -1,3 +1,4 @@
+import { url } from '@portal/api/url';
 import { Extension } from '@portal/ui/extension';
 
 const editPage = () => import('@portal/pages/edit/edit').then(m => m.EditPage);
@@ -11,5 +12,8 @@ export const FEATURE: Extension = {
     { path: 'services/:service/order', title: 'Order', data: { isNew: true }, loadComponent: editPage },
     { path: 'services/:service/edit', title: 'Edit', loadComponent: editPage },
   ],
-  menu: [{ group: 'Operate', rank: 30, name: 'Services', link: '/services', words: 'catalogue order instances' }],
+  menu: [
+    { group: 'Operate', rank: 30, name: 'Services', link: '/services', lists: '/api/v1/services', words: 'catalogue order instances' },
+  ],
+  presents: async http => (await http.get(url('/api/v1/services'))).services.flatMap(({ offers }) => offers.map(({ target }) => target)),
 };

@@ -1,4 +1,7 @@
+import { url } from '@portal/api/url';
 import { Extension } from '@portal/ui/extension';
+
+const MINE = url('/api/v1/me/devices');
 
 export const FEATURE: Extension = {
   routes: [
@@ -7,6 +10,13 @@ export const FEATURE: Extension = {
       title: 'Import SIM cards',
       loadComponent: () => import('./sim-import').then(m => m.SimImportPage),
     },
+    { path: 'my-devices', title: 'My devices', loadComponent: () => import('./my-devices').then(m => m.MyDevicesPage) },
+  ],
+  menu: [{ group: 'Operate', name: 'My devices', link: '/my-devices', words: 'phone lost stolen', isUnlisted: true, lists: MINE }],
+  home: async http => ((await http.get(MINE)).allowed ? '/my-devices' : undefined),
+  cards: [
+    { slot: 'node-top', at: '/site/device', load: () => import('./suspend-card').then(m => m.SuspendCard) },
+    { slot: 'selection', at: '/site/device', load: () => import('./suspend-selected').then(m => m.SuspendSelected) },
   ],
   importers: [{ at: '/site/sim-card', needs: 'keys', name: "Import a vendor's file", route: ['sims', 'import'] }],
 };

@@ -19,7 +19,7 @@ const PACE = 5000;
       <tt-dial-card class="card" [target]="target()" [dial]="one.dial" [name]="one.name" />
     }
     @if (unmeasured(); as names) {
-      <p class="card soft">{{ names }}: not known. No dial measures it here.</p>
+      <p class="card soft">{{ names }}: not measured. An administrator can add a measurement under Dials.</p>
     }
   `,
   styles: `

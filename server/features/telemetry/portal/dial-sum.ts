@@ -64,7 +64,7 @@ export class DialSum {
   protected readonly reason = computed(() => {
     const error = this.history.error();
     if (!error) return 'Prometheus has no data.';
-    return Problem.from(error).status === 404 ? 'No dial measures it.' : 'It cannot be read now.';
+    return Problem.from(error).status === 404 ? 'Measuring is not set up.' : 'It cannot be read now.';
   });
 
   constructor() {

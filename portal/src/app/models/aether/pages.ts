@@ -1,5 +1,7 @@
 import { Extension } from '../../ui/extension';
 
 export const AETHER: Extension = {
+  model: 'aether',
+  ownMenu: ['/site/device', '/site/device-group', '/site/slice', '/application', '/site'],
   cards: [{ slot: 'node-top', at: '/site/slice', load: () => import('./slice-parts').then(m => m.SliceParts) }],
 };

@@ -8,6 +8,7 @@ import { Pill, Tone } from '../../ui/pill';
 import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
 import { SYSTEM_WORDS } from '../../ui/sync';
+import { UrlText } from '../../ui/url-text';
 import { Part, partsOf, Site, Slice } from './parts';
 import { MessagePipe } from '../../ui/message-pipe';
 
@@ -23,7 +24,7 @@ const OF_SITE = 'connectivity-service,upf,small-cell/enable,small-cell/control-e
 /** How core, user plane, fabric and radio of a slice of Aether 2.1 are. Nothing for other models, or a target without a backend. */
 @Component({
   selector: 'tt-slice-parts',
-  imports: [MessagePipe, Pill],
+  imports: [MessagePipe, Pill, UrlText],
   template: `
     @if (parts(); as parts) {
       <section class="parts" aria-label="The parts of the slice">
@@ -34,7 +35,7 @@ const OF_SITE = 'connectivity-service,upf,small-cell/enable,small-cell/control-e
             @if (part.addresses.length > 1) {
               <p>{{ part.addresses.length }} base stations</p>
             } @else if (part.addresses.length) {
-              <p>{{ part.addresses[0] }}</p>
+              <p><tt-url-text [text]="part.addresses[0]" /></p>
             }
             @if (part.reason) {
               <p class="soft">{{ part.reason | message }}</p>

@@ -21,6 +21,7 @@ import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
+import { UrlText } from '../../ui/url-text';
 import { CorrectionCard } from './correction-card';
 import { Corrections } from './corrections';
 import { MessagePipe } from '../../ui/message-pipe';
@@ -54,7 +55,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
+  imports: [Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }

@@ -62,7 +62,9 @@ export class NodePage {
   private readonly layout = computed(() => {
     const { parts, lists } = layout(this.schema(), keysOf(this.schema()));
     const checklists = parts.filter(part => part.key && part.schema['x-hint']?.check);
-    const others = lists.filter(list => !checklists.some(({ key }) => list.key.startsWith(`${key}/`)));
+    const first = this.schema()['x-hint']?.first ?? [];
+    const rank = ({ key }: { key: string }) => (first.includes(key) ? first.indexOf(key) : first.length);
+    const others = lists.filter(list => !checklists.some(({ key }) => list.key.startsWith(`${key}/`))).sort((a, b) => rank(a) - rank(b));
     const titles = listNames(others);
     return { checklists, parts: parts.filter(part => !checklists.includes(part)), lists: others.map((list, index) => ({ ...list, title: titles[index], path: descend(this.path(), list.key) })) };
   });
@@ -74,7 +76,12 @@ export class NodePage {
     const [from, to] = [left, right].map(key => lists.find(list => list.key === key));
     return this.isEntry() && (from || to) ? { left: from, right: to, middle: parts.filter(part => !part.key || first.includes(part.key)) } : undefined;
   });
-  protected readonly parts = computed(() => this.layout().parts.filter(part => !this.sides()?.middle.includes(part) && !this.isFolded(part.key)));
+  /** Where a hint puts a list first, the lists come before the values, and the addresses of systems last. */
+  protected readonly isListFirst = computed(() => this.layout().lists.some(({ key }) => key === this.schema()['x-hint']?.first?.[0]));
+  protected readonly parts = computed(() => {
+    const isLast = (part: Part) => Number(this.isListFirst() && part.fields.some(field => field.schema['x-hint']?.calls));
+    return this.layout().parts.filter(part => !this.sides()?.middle.includes(part) && !this.isFolded(part.key)).sort((a, b) => isLast(a) - isLast(b));
+  });
   protected readonly ports = computed(() => this.layout().lists.filter(({ key }) => this.isTarget() && isPortList(key)));
   protected readonly lists = computed(() => this.layout().lists.filter(list => !this.ports().includes(list) && !this.isFolded(list.key) && list !== this.sides()?.left && list !== this.sides()?.right));
   protected readonly showsProtocol = signal(false);

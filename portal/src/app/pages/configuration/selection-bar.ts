@@ -6,6 +6,7 @@ import { inSentence, label, titleOf } from '../../model/names';
 import { formatPath, parsePath, Path } from '../../model/path';
 import { keysOf, Schema } from '../../model/schema';
 import { sheetFields } from '../../model/sheet';
+import { Cards } from '../../ui/cards';
 import { Icon } from '../../ui/icon';
 import { AddToGroup } from './add-to-group';
 import { EditTogether } from '../../form/edit-together';
@@ -13,7 +14,7 @@ import { EditTogether } from '../../form/edit-together';
 /** What can be done with the selected entries of a list. All of it goes to the changes. */
 @Component({
   selector: 'tt-selection-bar',
-  imports: [AddToGroup, EditTogether, Icon],
+  imports: [AddToGroup, Cards, EditTogether, Icon],
   template: `
     <div class="row">
       <b role="status">{{ entries().length }} selected</b>
@@ -29,6 +30,7 @@ import { EditTogether } from '../../form/edit-together';
       }
       <button type="button" class="button danger" (click)="delete()"><tt-icon name="bin" />Delete</button>
     </div>
+    <tt-cards name="selection" [at]="list()" [inputs]="{ target: target(), entries: entries() }" />
     @if (task() === 'edit') {
       <tt-edit-together [entries]="places()" [fields]="fields()" (done)="done.emit()" (cancelled)="task.set(undefined)" />
     } @else if (group(); as one) {

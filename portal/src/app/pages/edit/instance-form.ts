@@ -36,10 +36,29 @@ export class InstanceForm {
         note.set(choices.note);
         return choices.values.map(value => ({ value }));
       };
-      return { ...field, schema: { ...field.schema, 'x-hint': { ...field.schema['x-hint'], pick: 'supplied', values, note } } };
+      const settled = () => {
+        const [before, now] = [last, document.draft().text[field.key]];
+        last = { ...last, [field.key]: now };
+        if (before[field.key] && before[field.key] !== now) void this.forgetOthers(document, field.key, before[field.key]);
+      };
+      return { ...field, schema: { ...field.schema, 'x-hint': { ...field.schema['x-hint'], pick: 'supplied', values, note, settled } } };
     };
     const document = new NodeDocument({ parts: parts.map(part => ({ ...part, fields: part.fields.map(withChoices) })), lists }, node);
+    let last = { ...document.draft().text };
     return document;
+  }
+
+  /** Empties the later fields whose values were choices with a field's old value, and are none now: the port of another router. */
+  private async forgetOthers(document: NodeDocument, changed: string, old: string): Promise<void> {
+    const keys = document.layout.parts.flatMap(part => part.fields.map(field => field.key));
+    const now = this.given(document);
+    const before = { ...now, [this.prefix + changed]: old };
+    for (const key of keys.slice(keys.indexOf(changed) + 1)) {
+      const [leaf, text] = [this.prefix + key, now[this.prefix + key]];
+      const fits = async (given: Given) => (await this.choices(leaf, given, text).catch(() => undefined))?.values.includes(text);
+      if (!text || !(await fits(before)) || (now[this.prefix + changed] && (await fits(now)) !== false)) continue;
+      document.draft.update(draft => (draft.text[key] === text ? { ...draft, text: { ...draft.text, [key]: '' } } : draft));
+    }
   }
 
   /** The same for the entries of a list in its document. */

@@ -76,7 +76,7 @@ import { MessagePipe } from '../../ui/message-pipe';
               }
             </section>
           } @empty {
-            <p>Every backend is in sync.</p>
+            <p>No backend differs from the restored configuration.</p>
           }
           <p class="soft">What was added to a backend later, such as a SIM card, may not be listed. An import manages it again.</p>
           @if (attempt.failure(); as error) {

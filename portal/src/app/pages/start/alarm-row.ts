@@ -10,13 +10,14 @@ import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Pill, Tone } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
+import { UrlText } from '../../ui/url-text';
 import { LastChange } from './last-change';
 import { MessagePipe } from '../../ui/message-pipe';
 
 /** One alarm: what is wrong, where, why, and what to do. */
 @Component({
   selector: 'tt-alarm-row',
-  imports: [Ago, LastChange, MessagePipe, Pill, ProblemNote, RouterLink],
+  imports: [Ago, LastChange, MessagePipe, Pill, ProblemNote, RouterLink, UrlText],
   templateUrl: './alarm-row.html',
   styleUrl: './alarm-row.scss',
 })

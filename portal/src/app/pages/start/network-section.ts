@@ -21,7 +21,9 @@ import { syncWord } from '../../ui/sync';
             <h3>
               <a routerLink="/targets">All {{ kind.count.toLocaleString('en') }}</a>
             </h3>
-            <tt-shares [shares]="kind.shares" />
+            @if (kind.shares.length) {
+              <tt-shares [shares]="kind.shares" />
+            }
             <tt-figures [figures]="kind.figures" />
           </li>
         }
@@ -55,7 +57,9 @@ import { syncWord } from '../../ui/sync';
         @for (kind of others(); track $index) {
           <li class="card" [class.many]="kind.count > 4">
             <h3>{{ kind.name }}</h3>
-            <tt-shares [shares]="kind.shares" />
+            @if (kind.shares.length) {
+              <tt-shares [shares]="kind.shares" />
+            }
             <p class="row names">
               @for (target of kind.targets; track target.name) {
                 <a
@@ -116,11 +120,10 @@ export class NetworkSection {
     this.kinds().map(kind => ({
       ...kind,
       name: kind.name ?? plural(kind.model),
-      shares: Object.entries(kind.sync).map(([sync, count]) => ({
-        ...syncWord(sync),
-        ...(sync === 'none' && { text: 'without a backend' }),
-        count,
-      })),
+      // The orders of a service never have a backend of their own.
+      shares: Object.entries(kind.sync)
+        .filter(([sync, count]) => sync !== 'none' || count < kind.count)
+        .map(([sync, count]) => ({ ...syncWord(sync), ...(sync === 'none' && { text: 'not connected to a system' }), count })),
     })),
   );
   protected readonly withFigures = computed(() => this.named().filter(kind => kind.figures.length));

@@ -1,0 +1,78 @@
+import { inject, Injectable } from '@angular/core';
+import { Configurations } from '@portal/api/configurations';
+import { Http } from '@portal/api/http';
+import { Problem } from '@portal/api/problem';
+import { Rights } from '@portal/api/rights';
+import { Schemas } from '@portal/api/schemas';
+import { url } from '@portal/api/url';
+import { entryTitle, someNames } from '@portal/model/names';
+import { child, formatPath, Path } from '@portal/model/path';
+import { members } from '@portal/model/schema';
+import { isWithdrawn, Phone } from './standing';
+
+/** A device of a site, and the place of its SIM card. */
+export interface SitePhone extends Phone {
+  cardPath?: Path;
+  isEnabled: boolean;
+}
+
+export type Step = 'Suspend' | 'Resume';
+
+type Device = Record<string, unknown> & { 'sim-card'?: string; state?: { connected?: string } };
+type Card = Pick<Phone, 'session'> & { status?: Phone['card']; enable?: boolean };
+
+/** What can be done with a device. A card that is retired or in stock is changed on its own page. */
+export function stepOf(phone: Phone): Step | undefined {
+  if (phone.card === 'active') return 'Suspend';
+  return isWithdrawn(phone) && phone.card !== 'retired' ? 'Resume' : undefined;
+}
+
+/** Suspends and resumes devices. That is committed at once, and does not wait in the person's changes. */
+@Injectable({ providedIn: 'root' })
+export class Phones {
+  private readonly http = inject(Http);
+  private readonly configurations = inject(Configurations);
+  private readonly schemas = inject(Schemas);
+  private readonly rights = inject(Rights);
+
+  /** Nothing for a device of another model, and for a person who may not read the site's SIM cards. */
+  async access(target: string, device: Path): Promise<'change' | 'read' | undefined> {
+    if (!members(await this.schemas.at(target, device)).some(([name]) => name === 'sim-card')) return undefined;
+    const status = child(child(device.slice(0, -1), 'sim-card'), 'status');
+    if ((await this.rights.access('read', target, status)) === 'none') return undefined;
+    return (await this.rights.access('propose', target, status)) === 'none' ? 'read' : 'change';
+  }
+
+  async read(target: string, path: Path, signal?: AbortSignal): Promise<SitePhone> {
+    const device = await this.configurations.get<Device>(target, path, { content: 'all' }, signal);
+    const name = entryTitle(device, path.at(-1)!.keys);
+    if (!device['sim-card']) return { name, card: 'none', isEnabled: true };
+    const cardPath = child(path.slice(0, -1), 'sim-card', { 'sim-id': device['sim-card'] });
+    const { status = 'active', enable = true, session } = await this.configurations.get<Card>(target, cardPath, { content: 'all' }, signal);
+    const connected = device.state?.connected ? device.state.connected !== 'No' : undefined;
+    return { name, card: status === 'active' && !enable ? 'disabled' : status, session, connected, cardPath, isEnabled: enable };
+  }
+
+  /** Takes the step for those devices to which it applies. Answers the id of the request if it needs an approval. */
+  async take(step: Step, target: string, all: SitePhone[]): Promise<string | undefined> {
+    const phones = all.filter(phone => stepOf(phone) === step);
+    if (!phones.length) return undefined;
+    const set = (card: Path, leaf: string, value: unknown) => ({ operation: 'update', target, path: formatPath(child(card, leaf)), value });
+    const operations = phones.flatMap(({ cardPath, isEnabled }) => [
+      set(cardPath!, 'status', step === 'Suspend' ? 'suspended' : 'active'),
+      ...(isEnabled ? [] : [set(cardPath!, 'enable', true)]),
+    ]);
+    try {
+      await this.http.send('POST', url('/api/v1/transactions'), {
+        query: { comment: `${step} ${someNames(phones.map(({ name }) => name))}` },
+        headers: { Prefer: 'request-approval' },
+        body: { operations },
+      });
+      return undefined;
+    } catch (error) {
+      const { approval } = Problem.from(error);
+      if (!approval) throw error;
+      return approval;
+    }
+  }
+}

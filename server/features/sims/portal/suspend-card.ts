@@ -1,0 +1,83 @@
+import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Events, isAbout } from '@portal/api/events';
+import { formatPath, isEntry, Path } from '@portal/model/path';
+import { Attempt } from '@portal/ui/attempt';
+import { latest } from '@portal/ui/latest';
+import { Pill } from '@portal/ui/pill';
+import { ProblemNote } from '@portal/ui/problem-note';
+import { refresh } from '@portal/ui/refresh';
+import { renewal } from '@portal/ui/renewal';
+import { Phones, Step, stepOf } from './phones';
+import { isWithdrawn, standingOf } from './standing';
+
+/** On a device's page: whether it is on the network, and the button that suspends or resumes it. */
+@Component({
+  selector: 'tt-suspend-card',
+  imports: [Pill, ProblemNote, RouterLink],
+  template: `
+    @if (phone.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="phone.reload()" />
+    } @else if (shown(); as one) {
+      <section class="card" aria-label="Service">
+        <div class="row">
+          <h2>Service</h2>
+          <tt-pill role="status" [tone]="standing(one).tone">{{ standing(one).text }}</tt-pill>
+          <div class="grow"></div>
+          @if (access.value() === 'change' && stepOf(one); as step) {
+            <button type="button" class="button" [class.danger]="step === 'Suspend'" [disabled]="attempt.isBusy()" (click)="take(step)">
+              {{ step }}
+            </button>
+          }
+        </div>
+        @if (isWithdrawn(one) && one.session !== 'ended') {
+          <p>
+            The core has not ended its session. With SD-Core, Trimtab ends it once the site's
+            <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a> has an AMF endpoint. Otherwise end it at
+            the core or at the base station.
+          </p>
+        }
+        @if (approval(); as id) {
+          <p role="status">Nothing has changed yet: <a [routerLink]="['/approvals', id]">a second person has to approve it</a>.</p>
+        }
+        @if (attempt.failure(); as error) {
+          <tt-problem [error]="error" />
+        }
+      </section>
+    }
+  `,
+  styles: 'section { display: grid; gap: 10px; margin: 16px 0; }',
+})
+export class SuspendCard {
+  private readonly api = inject(Phones);
+  readonly target = input.required<string>();
+  readonly path = input.required<Path>();
+
+  protected readonly standing = standingOf;
+  protected readonly stepOf = stepOf;
+  protected readonly isWithdrawn = isWithdrawn;
+  protected readonly attempt = new Attempt();
+  protected readonly approval = linkedSignal<Path, string | undefined>({ source: this.path, computation: () => undefined });
+  protected readonly core = computed(() => `${formatPath(this.path().slice(0, -1))}/connectivity-service/core-5g`);
+  private readonly place = computed(() => (isEntry(this.path()) ? { target: this.target(), path: this.path() } : undefined));
+  protected readonly access = resource({
+    params: this.place,
+    loader: ({ params }) => this.api.access(params.target, params.path).catch(() => undefined),
+  });
+  protected readonly phone = resource({
+    params: () => this.access.value() && this.place(),
+    loader: ({ params, abortSignal }) => this.api.read(params.target, params.path, abortSignal),
+  });
+  protected readonly shown = latest(this.phone, this.place);
+  private readonly renew = renewal(this.phone);
+
+  constructor() {
+    inject(Events).on(event => isAbout(this.target())(event), this.renew);
+    refresh(() => this.phone.reload());
+  }
+
+  protected async take(step: Step): Promise<void> {
+    await this.attempt.run(async () => this.approval.set(await this.api.take(step, this.target(), [this.shown()!])));
+    this.renew();
+  }
+}
