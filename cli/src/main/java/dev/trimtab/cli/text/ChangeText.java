@@ -133,7 +133,7 @@ public final class ChangeText {
                                     "! {} {}{}",
                                     one.target(),
                                     one.path(),
-                                    Plain.part(", enforced instead: {}", one.enforced()))));
+                                    Plain.part(". What applies instead: {}", one.enforced()))));
                     if (all.size() > INEFFECTIVE_SHOWN) {
                         lines.add(Line.of(
                                 Kind.OTHER,
