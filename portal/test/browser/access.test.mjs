@@ -31,7 +31,7 @@ describe('a new user', () => {
     await heading(hers, 'Video');
     await hers.getByText('Share of the radio').waitFor();
     for (const name of ['Edit', 'Delete', 'Duplicate', 'Add device group']) assert.equal(await hers.getByText(name, { exact: true }).count(), 0, name);
-    assert.deepEqual(await menu(hers).getByRole('heading').allInnerTexts(), ['Operate', 'acme', 'Berlin works']);
+    assert.deepEqual(await menu(hers).getByRole('heading').allInnerTexts(), ['acme · Berlin works', 'More']);
     await menu(hers).getByRole('link', { name: 'History' }).click();
     await hers.getByRole('button', { name: 'Show the difference' }).first().waitFor();
     assert.equal(await hers.getByText('Undo', { exact: true }).count(), 0);

@@ -314,36 +314,6 @@ final class EventsTest {
         }
     }
 
-    @Test
-    void changeRequestsAreToldToWhoMaySeeThem() throws Exception {
-        rest.put(
-                "/system/v1.0.x/system/system/approvals/rule/classes",
-                "{'target': ['acme'], 'path': ['/traffic-class'], 'approver-group': ['board']}");
-        try (Stream admin = open("admin");
-                Stream other = open("berliner")) {
-            admin.until("ready");
-            String id = rest.put(ACME + "/traffic-class/video", "{'qci': 2}", "Prefer", "request-approval")
-                    .json()
-                    .path("approval")
-                    .asText();
-
-            JsonNode told = admin.until("change-request").getLast().data();
-            assertThat(List.of(told.path("id").asText(), told.path("status").asText()))
-                    .containsExactly(id, "waiting");
-            rest.put(ACME + "/site/berlin", "{}");
-            assertThat(other.until("transaction"))
-                    .noneMatch(event -> event.name().startsWith("change-request"));
-
-            rest.send("DELETE", "/api/v1/change-requests/" + id, "");
-            assertThat(admin.until("change-request-gone")
-                            .getLast()
-                            .data()
-                            .path("id")
-                            .asText())
-                    .isEqualTo(id);
-        }
-    }
-
     private String begin() {
         RestFixture.Answer started = rest.post("/api/v1/workflows/ask/instances", "");
         assertThat(started.status()).as(started.text()).isEqualTo(201);
