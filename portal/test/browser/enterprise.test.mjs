@@ -94,7 +94,7 @@ async function as(name, path = '', options = {}) {
 
 it("gives an enterprise's administrator a menu of their things", async () => {
   const { page } = await as('manager');
-  await menu(page).getByRole('link', { name: 'Applications' }).waitFor();
+  for (const name of ['Applications', 'Slices']) await menu(page).getByRole('link', { name }).waitFor();
   const links = (await menu(page).locator('li a:visible').allInnerTexts()).filter(name => !name.startsWith('Changes'));
   assert.deepEqual(links, ['Overview', 'Devices', 'Device groups', 'Slices', 'Applications', 'Sites', 'History']);
   await look(portal, page, 'enterprise overview');
