@@ -28,7 +28,7 @@ public final class EmbeddedSdCore implements Adapter {
     @Override
     public Backend start(AdapterContext context) throws IOException {
         Arguments.Cores cores = Arguments.ofSettings(context.settings());
-        return SiteRemovals.addTo(new ObjectsBackend(
+        return new ObjectsBackend(
                 new SdCoreTranslation(),
                 SdCoreAdapter.client(
                         cores.patience(),
@@ -37,6 +37,6 @@ public final class EmbeddedSdCore implements Adapter {
                         context.access().proxies()),
                 cores.patience().objects(),
                 context,
-                cores.options().forgotten()));
+                cores.options().forgotten());
     }
 }

@@ -59,7 +59,7 @@ public final class SdCoreAdapter {
         ObjectsBackend backend = backend(patience, settings.folder(), cores);
         var format1 = new Format1Ledger(settings.folder());
         format1.handTo(backend);
-        AdapterServer adapter = new AdapterServer(settings, model, SiteRemovals.addTo(backend)).start();
+        AdapterServer adapter = new AdapterServer(settings, model, backend).start();
         format1.retire();
         return adapter;
     }

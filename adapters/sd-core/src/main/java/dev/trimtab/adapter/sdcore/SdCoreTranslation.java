@@ -2,6 +2,7 @@ package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
@@ -58,6 +59,11 @@ public final class SdCoreTranslation implements Translation {
     @Override
     public Translation forTarget(TargetId target, Set<String> adapters) {
         return new SdCoreTranslation(target.value(), adapters);
+    }
+
+    @Override
+    public Optional<EffectAnalyzer> effectAnalyzer() {
+        return Optional.of(new SiteRemovals());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import com.google.common.reflect.Reflection;
-import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
@@ -9,11 +7,9 @@ import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,19 +20,6 @@ import java.util.stream.Stream;
  * sites does not wait for the translation of a large one. Source: ADR 86.
  */
 final class SiteRemovals implements EffectAnalyzer {
-
-    /** The same backend, with these effects. */
-    static Backend addTo(Backend backend) {
-        Optional<EffectAnalyzer> analyzer = Optional.of(new SiteRemovals());
-        return Reflection.newProxy(Backend.class, (_, method, arguments) -> {
-            try {
-                return method.getName().equals("effectAnalyzer") ? analyzer : method.invoke(backend, arguments);
-            } catch (InvocationTargetException e) {
-                throw Objects.requireNonNullElse(e.getCause(), e);
-            }
-        });
-    }
-
     @Override
     public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
         Set<Path> staying = sites(after).map(ConfigNode::path).collect(Collectors.toSet());

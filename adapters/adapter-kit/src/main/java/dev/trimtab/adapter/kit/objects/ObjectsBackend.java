@@ -371,7 +371,7 @@ public final class ObjectsBackend implements Backend {
     public Optional<EffectAnalyzer> effectAnalyzer() {
         return client.hasDestructiveEffects()
                 ? Optional.of(new ObjectEffects(client, ledgers, this::translator))
-                : Optional.empty();
+                : translation.effectAnalyzer();
     }
 
     @Override

@@ -3,10 +3,12 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says which objects the systems must hold for a configuration. Touches nothing: no socket, no clock, no memory of its own. */
@@ -44,6 +46,14 @@ public interface Translation {
     /** The nodes that it leaves out because the model's settings mark them as secret. When they change, all parts are translated again. */
     default Set<?> markedSecrets() {
         return Set.of();
+    }
+
+    /**
+     * Names destructive effects from two configurations alone, which is quicker than comparing their objects. It is for a client without
+     * {@linkplain SystemClient#hasDestructiveEffects effects of its own}.
+     */
+    default Optional<EffectAnalyzer> effectAnalyzer() {
+        return Optional.empty();
     }
 
     /** Settles what concerns the objects of several parts. Called for every configuration, after its parts are translated. */
