@@ -216,7 +216,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
         List<Path> keys = ownHostKeys(backend, present);
         if (!keys.isEmpty()) {
             new BackendImports(backends, reads, transactions)
-                    .importing(
+                    .importingFromAny(
                             principal,
                             present.target(),
                             backend.id().name(),

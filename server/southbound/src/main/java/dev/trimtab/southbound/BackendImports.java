@@ -29,6 +29,7 @@ import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.ImportRemarks;
@@ -77,6 +78,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         if (backends.isObserved(target)) {
             return wholeAdoption(principal, target, takesReset);
         }
+        backends.of(target).stream().filter(BackendController::isDevice).forEach(this::requireOwn);
         List<Checked> all = driftAtRest(target);
         Checked source = all.stream()
                 .max(Comparator.comparing((Checked one) -> one.drift()
@@ -92,12 +94,8 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                                     + target + "' says why it is refused")
                     .asException();
         }
-        if (source.drift().isEmpty()
-                && backends.of(target).stream()
-                        .anyMatch(one -> !one.report().heldSystems().isEmpty())) {
-            throw new Failure.FailedPrecondition(
-                            "nothing is adopted, since another system answers; see 'trimtab targets " + target + "'")
-                    .asException();
+        if (source.drift().filter(found -> !found.edits().isEmpty()).isEmpty()) {
+            backends.of(target).forEach(this::requireOwn);
         }
         Drift drift =
                 source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
@@ -124,6 +122,19 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                                         visible.isWhole() ? source.reason() : "")),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
+    }
+
+    /** With another target's values in its configuration, a target could no longer tell the two backends apart. */
+    private void requireOwn(BackendController backend) {
+        TargetId target = backend.id().target();
+        if (!backend.report().heldSystems().isEmpty()
+                || (backend.hold().reason().equals(Optional.of(Hold.Reason.EXCHANGED))
+                        && !backends.isObserved(target))) {
+            throw new Failure.FailedPrecondition("nothing is taken over, since another "
+                            + (backend.isDevice() ? "target's device" : "system") + " answers; see 'trimtab targets "
+                            + target + "'")
+                    .asException();
+        }
     }
 
     /** An automatic correction that overlaps with the comparison may have removed the drift that it has found. */
@@ -165,6 +176,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         if (!visible.isWhole()) {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
+        backends.one(target, backend).ifPresent(this::requireOwn);
         ImportPlan plan = plan(visible, backend, paths);
         var remarks = new ImportRemarks(plan, visible);
         Notices notices = Notices.NONE;
@@ -217,6 +229,19 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
      * @param commit commits the change, or throws. An adapter takes nothing over after a failure or a dry run
      */
     public <T> T importing(
+            Principal principal,
+            TargetId target,
+            String backend,
+            List<Path> paths,
+            boolean isDryRun,
+            Function<Takeover, T> commit) {
+        reads.readToChangeAll(principal, target);
+        backends.one(target, backend).ifPresent(this::requireOwn);
+        return importingFromAny(principal, target, backend, paths, isDryRun, commit);
+    }
+
+    /** Like {@link #importing}, also from a backend that a person is about to trust. */
+    <T> T importingFromAny(
             Principal principal,
             TargetId target,
             String backend,

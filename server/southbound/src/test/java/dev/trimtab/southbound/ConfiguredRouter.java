@@ -75,6 +75,9 @@ final class ConfiguredRouter implements AutoCloseable {
                   list term { key id; ordered-by user; leaf id { type word; } leaf action { type word; } }
                 }
               }
+              container keystore {
+                container asymmetric-keys { list asymmetric-key { key name; leaf name { type string; } leaf key { type string; } } }
+              }
               typedef word { type string { length 1..12; } }
             }
             """;

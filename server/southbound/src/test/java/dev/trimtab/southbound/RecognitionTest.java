@@ -48,6 +48,12 @@ class RecognitionTest {
         assertThatThrownBy(() -> correct(BY_NAME)).hasMessageContaining("is skipped");
         assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, false))
                 .hasMessageContaining("another device");
+        assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, true))
+                .hasMessageContaining("another target's device answers");
+        assertThatThrownBy(() -> router.service()
+                        .imports()
+                        .importing(TestServer.ADMIN, ROUTER, "", List.of(), false, change -> change))
+                .hasMessageContaining("another target's device answers");
         assertThat(router.device().changes()).isEmpty();
         assertThat(router.device().configuration()).contains("paris").doesNotContain("9000");
 
@@ -134,6 +140,23 @@ class RecognitionTest {
         assertThat(router.device().configuration()).contains("new").doesNotContain("old");
         assertThat(router.preview(ConfiguredRouter.update("/net/host-key[name=main]/private-key", "'old'")))
                 .contains("each login fails");
+    }
+
+    @Test
+    void replacementKeepsTheKeysOfItsKeystoreIfTheModelNamesNoHostKey() {
+        String device =
+                "{'net:net':{'host':'%s'},'net:keystore':{'asymmetric-keys':{'asymmetric-key':[{'name':'genkey','key':'%s'}]}}}";
+        answer(json(device.formatted("r1", "old")), "old key");
+        router.importAll();
+        router.awaitState("in-sync");
+        answer(json(device.formatted("spare", "new")), "new key");
+        router.awaitState("held", "another");
+
+        correct(BY_NAME);
+
+        await().until(() -> router.device().configuration().contains("r1"));
+        router.awaitState("in-sync");
+        assertThat(router.device().configuration()).contains("new").doesNotContain("old");
     }
 
     @Test

@@ -53,11 +53,22 @@ public final class HostKeys {
     /** The places at which a configuration has to take what a device has, so that the device keeps its host key. */
     public static List<Path> toKeep(TargetSnapshot configuration, TargetSnapshot device) {
         List<Path> configured = in(configuration);
-        return Stream.concat(configured.stream(), in(device).stream())
+        List<Path> named = Stream.concat(configured.stream(), in(device).stream())
                 .distinct()
-                .filter(place ->
-                        !configured.isEmpty() || !Nodes.at(configuration, place).isEmpty())
-                .filter(place -> !nodes(configuration, place).equals(nodes(device, place)))
+                .toList();
+        return (named.isEmpty() ? keystore(device) : named)
+                .stream()
+                        .filter(place -> !configured.isEmpty()
+                                || !Nodes.at(configuration, place).isEmpty())
+                        .filter(place -> !nodes(configuration, place).equals(nodes(device, place)))
+                        .toList();
+    }
+
+    /** Where the model does not say which key the SSH server uses, it may be any. */
+    private static List<Path> keystore(TargetSnapshot device) {
+        return Nodes.at(device, Path.parse(KEYSTORE)).stream()
+                .flatMap(keys -> Nodes.below(device, keys.instance()).stream())
+                .map(key -> key.instance().path())
                 .toList();
     }
 

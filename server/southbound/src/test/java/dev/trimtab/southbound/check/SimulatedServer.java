@@ -63,7 +63,7 @@ final class SimulatedServer implements BackendHistory {
     private static final BackendId ID = BackendId.of(Configurations.TARGET);
     private static final Principal USER = TestServer.ADMIN;
 
-    /** The steps that are tried while another device answers. A correction or an import is then a person's decision for that device. */
+    /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
             Step.Kind.CHANGE,
             Step.Kind.SERVICE,
