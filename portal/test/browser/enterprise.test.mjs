@@ -114,6 +114,7 @@ it('suspends a device in three clicks, and says that it is on the network until 
     .click();
   await press(service(page), 'Suspend');
   await says(service(page), 'suspended, still on the network');
+  await page.getByText('partly in effect').waitFor();
   assert.equal(clicks(), 3);
   assert.ok(await hasSession('scanner'));
   await look(portal, page, 'enterprise device');

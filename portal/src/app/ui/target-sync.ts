@@ -8,6 +8,7 @@ import { latest } from './latest';
 import { Pill } from './pill';
 import { REMARK_WORDS } from './remarks-card';
 import { renewal } from './renewal';
+import { Shortfall } from './shortfall';
 import { Sync } from './sync';
 
 /** Whether what is configured at a place of a target is in effect, as it changes; nothing for one without a backend. */
@@ -22,6 +23,7 @@ import { Sync } from './sync';
 })
 export class TargetSync {
   private readonly api = inject(Targets);
+  private readonly shortfall = inject(Shortfall);
   readonly target = input.required<string>();
   readonly path = input<Path>([]);
   /** About the place; while they are not known, it is shown as the whole target is. */
@@ -31,6 +33,7 @@ export class TargetSync {
   protected readonly state = computed(() => {
     const state = this.shown()?.state;
     if (!state?.sync || state.sync === 'none') return undefined;
+    if (this.shortfall.exists()) return { ...state, 'partly-in-effect': true };
     const remarks = this.remarks();
     return remarks ? { ...state, 'partly-in-effect': remarks.some(remark => remark.status !== 'not-needed') } : state;
   });

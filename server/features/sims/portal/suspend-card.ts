@@ -8,6 +8,7 @@ import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
 import { renewal } from '@portal/ui/renewal';
+import { Shortfall } from '@portal/ui/shortfall';
 import { Phones, Step, stepOf } from './phones';
 import { isWithdrawn, standingOf } from './standing';
 
@@ -30,7 +31,7 @@ import { isWithdrawn, standingOf } from './standing';
             </button>
           }
         </div>
-        @if (isWithdrawn(one) && one.session !== 'ended') {
+        @if (mayLast()) {
           <p>
             The core has not ended its session. With SD-Core, Trimtab ends it once the site's
             <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a> has an AMF endpoint. Otherwise end it at
@@ -55,7 +56,6 @@ export class SuspendCard {
 
   protected readonly standing = standingOf;
   protected readonly stepOf = stepOf;
-  protected readonly isWithdrawn = isWithdrawn;
   protected readonly attempt = new Attempt();
   protected readonly approval = linkedSignal<Path, string | undefined>({ source: this.path, computation: () => undefined });
   protected readonly core = computed(() => `${formatPath(this.path().slice(0, -1))}/connectivity-service/core-5g`);
@@ -69,10 +69,15 @@ export class SuspendCard {
     loader: ({ params, abortSignal }) => this.api.read(params.target, params.path, abortSignal),
   });
   protected readonly shown = latest(this.phone, this.place);
+  protected readonly mayLast = computed(() => {
+    const one = this.shown();
+    return one !== undefined && isWithdrawn(one) && one.session !== 'ended';
+  });
   private readonly renew = renewal(this.phone);
 
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), this.renew);
+    inject(Shortfall).follow(this.mayLast);
     refresh(() => this.phone.reload());
   }
 
