@@ -69,6 +69,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     public Takeover adoption(Principal principal, TargetId target, boolean takesReset) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         backends.require(target);
+        backends.of(target).stream().filter(BackendController::isDevice).forEach(this::requireOwn);
         if (!takesReset
                 && backends.of(target).stream().anyMatch(one -> one.hold().isAnother())) {
             throw new Failure.FailedPrecondition(
@@ -78,7 +79,6 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         if (backends.isObserved(target)) {
             return wholeAdoption(principal, target, takesReset);
         }
-        backends.of(target).stream().filter(BackendController::isDevice).forEach(this::requireOwn);
         List<Checked> all = driftAtRest(target);
         Checked source = all.stream()
                 .max(Comparator.comparing((Checked one) -> one.drift()

@@ -47,7 +47,7 @@ class RecognitionTest {
         assertThat(router.southbound.otherTarget(ROUTER, "default")).contains(NEIGHBOUR);
         assertThatThrownBy(() -> correct(BY_NAME)).hasMessageContaining("is skipped");
         assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, false))
-                .hasMessageContaining("another device");
+                .hasMessageContaining("another target's device answers");
         assertThatThrownBy(() -> router.service().imports().adoption(TestServer.ADMIN, ROUTER, true))
                 .hasMessageContaining("another target's device answers");
         assertThatThrownBy(() -> router.service()
