@@ -130,7 +130,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.sent = new SentRevisionsByBackend(store, targets);
         this.controllers = new BackendControllers(targets, reports);
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
-        this.holds = new Holds(store, targets::backends, sent::sent);
+        this.holds = new Holds(store, targets, sent::sent);
         this.unrestored = new UnrestoredTargets(store, controllers::restart, this::hold);
     }
 

@@ -125,7 +125,7 @@ class RemovedTargetTest {
             backlog.signal();
 
             var parts = new Drivers.Parts(context, backend, backlog, 1, new Neighbours());
-            Hold hold = new Holds(server.store(), server.targets()::backends, Stream::empty)
+            Hold hold = new Holds(server.store(), server.targets(), Stream::empty)
                     .of(context.id(), context.connection().location(), false, report);
             var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
             new Reconciler(

@@ -50,7 +50,8 @@ final class StoredJson {
             storage.write(change);
         } catch (IOException e) {
             log.atWarn()
-                    .addKeyValue("record", prefix + core)
+                    .addKeyValue("kind", prefix)
+                    .addKeyValue("core", core)
                     .setCause(e)
                     .log("a record is not stored, and is lost at the next restart");
         }

@@ -134,7 +134,9 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         await().until(() -> status().equals("in-sync"));
         assertThat(sqn()).isBetween(0x500001 + KeyRecords.MARGIN, 0x500001 + 2 * KeyRecords.MARGIN);
         assertAttaches();
-        assertThat(statuses).anyMatch(status -> status.startsWith("waiting sending SIM keys"));
+        // A check that meets the restart shows the outage until the keys are there.
+        assertThat(statuses)
+                .anyMatch(status -> status.startsWith("waiting sending SIM keys") || status.contains("no connections"));
     }
 
     @Test

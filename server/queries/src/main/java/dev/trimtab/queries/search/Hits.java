@@ -74,7 +74,7 @@ final class Hits {
     }
 
     SearchResult result(boolean isWhole) {
-        requireNonNull(ranks.get(Found.Kind.IDENTIFIER)).getFirst().sort(NAMESAKES);
+        requireNonNull(ranks.get(Found.Kind.IDENTIFIER)).forEach(rank -> rank.sort(NAMESAKES));
         List<Found> all = ranks.values().stream()
                 .flatMap(List::stream)
                 .flatMap(List::stream)

@@ -117,7 +117,7 @@ public final class Hold {
     }
 
     private void change(UnaryOperator<HoldRecord> change) {
-        holds.change(id, change);
+        holds.change(target, id, change);
         reason = hasBegun ? storedReason() : null;
     }
 
@@ -181,6 +181,9 @@ public final class Hold {
 
     /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
     public synchronized void identify(long present, String identity, DeviceRecognition.Answer found) {
+        if (!needsAnswer(present)) {
+            return; // a person has trusted it while it was compared
+        }
         DeviceRecognition.Identity compared = compare(identity);
         session = present;
         shown = identity;

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.hold;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.candidate.UsedValues;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -29,13 +29,13 @@ public final class Holds implements UsedValues {
     private static final int DECODED_MAX = 20_000;
 
     private final ConfigStore store;
-    private final Function<TargetId, Set<String>> backends;
+    private final Targets targets;
     private final Supplier<Stream<TargetSnapshot>> sent;
     private final Table<HoldRecord> table;
 
     /** Takes the configurations that were sent to any backend, by which devices are recognised. */
-    public Holds(ConfigStore store, Function<TargetId, Set<String>> backends, Supplier<Stream<TargetSnapshot>> sent) {
-        this.backends = backends;
+    public Holds(ConfigStore store, Targets targets, Supplier<Stream<TargetSnapshot>> sent) {
+        this.targets = targets;
         this.store = store;
         this.sent = sent;
         this.table = new Table<>(store, BackendRecords.LOCATIONS, HoldRecord.CODEC).cached(DECODED_MAX);
@@ -92,8 +92,12 @@ public final class Holds implements UsedValues {
         return table.get(id).orElse(HoldRecord.NONE);
     }
 
-    void change(String id, UnaryOperator<HoldRecord> change) {
+    /** A reconciler may still write while its target is removed. That record would outlast the removal, so it goes too. */
+    void change(TargetId target, String id, UnaryOperator<HoldRecord> change) {
         table.update(id, present -> Optional.of(change.apply(present.orElse(HoldRecord.NONE))));
+        if (targets.settings(target).isEmpty()) {
+            table.remove(id);
+        }
     }
 
     /** The other targets, as a device at a location and with an identity is compared with them. Two targets may share one location. */
@@ -109,10 +113,10 @@ public final class Holds implements UsedValues {
     }
 
     @Override
-    public Set<String> at(Set<TargetId> targets) {
+    public Set<String> at(Set<TargetId> some) {
         Set<String> used = new HashSet<>();
-        for (TargetId target : targets) {
-            for (String name : backends.apply(target)) {
+        for (TargetId target : some) {
+            for (String name : targets.backends(target)) {
                 HoldRecord stored = get(id(new BackendId(target, name)));
                 if (stored.reading() == Reading.UNREAD) {
                     throw new Failure.FailedPrecondition(

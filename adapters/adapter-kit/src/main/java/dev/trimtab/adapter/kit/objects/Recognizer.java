@@ -277,7 +277,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         if (isAnother && !known.isAnother) {
             log.atWarn()
                     .addKeyValue("system", system)
-                    .addKeyValue("answers", proof.map(WantedObject::system).orElse(null))
+                    .addKeyValue("to", proof.map(WantedObject::system).orElse(null))
                     .log("another system answers");
         }
         if (isAnother != known.isAnother || (hasNewIdentity && !isAnother)) {

@@ -124,7 +124,7 @@ final class MyDevicesResource {
         }
         log.atWarn()
                 .addKeyValue("target", device.target())
-                .addKeyValue("device", device.path())
+                .addKeyValue("path", device.path())
                 .addKeyValue("reason", refusal.failure().message())
                 .log("an owner has reported a device lost, and its SIM card could not be suspended");
         return new Failure.FailedPrecondition(

@@ -22,7 +22,8 @@ public final class SessionAlarms implements AlarmSource {
     private static final AlarmType NOT_ENDED = new AlarmType(
             "session-not-ended",
             "With SD-Core, set amf-endpoint at the site's 5G core: Trimtab then ends the sessions of suspended cards."
-                    + " Otherwise end the session at the core or at the base station.");
+                    + " Otherwise end the session at the core or at the base station."
+                    + " If the site is deleted, Trimtab no longer asks its core, so close this alarm then.");
     static final AlarmType NOT_KNOWN = new AlarmType(
             "session-not-known",
             "Let the core say who is attached: a device's page says why it does not."
@@ -53,6 +54,15 @@ public final class SessionAlarms implements AlarmSource {
     @Override
     public void check(Findings findings) {
         found.check("", (view, own) -> Site.of(view).forEach(site -> check(site, own)), findings);
+        findings.keep(id -> id.type().equals(NOT_ENDED.name()) && isSiteDeleted(id));
+    }
+
+    /** Deleting a site ends no session, and nobody reports the end of one afterwards. */
+    private boolean isSiteDeleted(AlarmId id) {
+        return targets.findLoaded(id.target())
+                .filter(view -> Site.of(view).stream()
+                        .noneMatch(one -> one.path().contains(id.resource().path())))
+                .isPresent();
     }
 
     private void check(Site site, Findings findings) {

@@ -60,7 +60,9 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
 
     /** An entry of one of its lists, whose key is called as the list is. */
     Resource entry(String list, String id) {
-        return Resource.of(target, path.child(new PathElement(list, Map.of(list + "-id", id))));
+        return Resource.of(
+                target,
+                path.child(new PathElement(list, Map.of(list.equals("sim-card") ? "sim-id" : list + "-id", id))));
     }
 
     /** One of its endpoints, with the proxy that it is behind. A text that is no URL stays as it is. */
