@@ -32,6 +32,7 @@ public final class NamedArguments {
             of("--workflow", Names.WORKFLOWS),
             of("approvals REQUEST", Names.APPROVALS),
             of("credentials NAME", Names.CREDENTIALS),
+            of("drift --trust", Names.TARGETS),
             of("import --call-home", new Names(CredentialsApi.LIST_CALLERS.path(), "callers/fingerprint")),
             of("import --model", Names.MODEL_IDS),
             of("keys KEY", Names.KEYS),

@@ -41,7 +41,8 @@ final class CoreKeys {
     void annotate(URI core, ObjectNode report) {
         Map<String, JsonNode> accepted = context.accepted(Kinds.SIM_KEYS, core);
         report.forEachEntry((imsi, subscriber) -> {
-            boolean isClaimed = context.isClaimed(new ObjectKey(Kinds.SIM_KEYS, core, imsi));
+            boolean isClaimed =
+                    context.owner(new ObjectKey(Kinds.SIM_KEYS, core, imsi)).isPresent();
             if (isClaimed || known.wasRemoved(core, imsi)) {
                 ((ObjectNode) subscriber).put(Subscribers.CONFIGURED, isClaimed);
             }

@@ -140,6 +140,24 @@ class SimKeysAtTheCoreTest extends KeysFixture {
     }
 
     @Test
+    void theSessionOfADeletedCardIsCounted() throws BackendException {
+        apply();
+        assertAttaches();
+        watch();
+        card.put(SimCards.STATUS, "suspended");
+        apply();
+
+        acme.at("/device-group/0").withArrayProperty("device").remove(0);
+        apply();
+        acme.at("").withArrayProperty("device").remove(0);
+        apply();
+        acme.at("").withArrayProperty("sim-card").remove(0);
+        apply();
+
+        await().untilAsserted(() -> assertThat(site().toString()).contains("\"without-card\":1"));
+    }
+
+    @Test
     void oneLostSubscriberIsRegisteredAndServedAgain() throws BackendException {
         apply();
         watch();
@@ -332,7 +350,7 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         acme.at("")
                 .withArrayProperty("device")
                 .removeIf(device -> !device.path("device-id").asText().equals("b"));
-        acme.at("/device-group/0").remove("device");
+        acme.at("/device-group/0").withArrayProperty("device").remove(0);
         acme.at("/sim-card/2").put(SimCards.STATUS, "suspended");
         apply();
 
