@@ -17,7 +17,6 @@ import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +37,7 @@ final class AdapterResults {
     private final InstantSource clock;
     /** The transactions that have arrived since the adapter accepted a Set as a whole. */
     private final Set<Long> arrived = new HashSet<>();
-    /** The remarks that the last answer added. */
+    /** The remarks that the last answer added. After a restart, all of the first answer count. */
     private List<Remark> added = List.of();
     /** The revision of the previous Set, if it was refused. */
     private @Nullable Revision refused;
@@ -53,11 +52,9 @@ final class AdapterResults {
 
     /** The adapter has answered a Set. */
     void answered(Backend adapter) throws BackendUnavailableException {
-        Optional<Set<Remark>> before = accounting.notInEffect().map(Set::copyOf);
+        Set<Remark> before = Set.copyOf(accounting.notInEffect().orElse(List.of()));
         accounting.refresh(adapter);
-        added = before.map(known ->
-                        remarks().filter(remark -> !known.contains(remark)).toList())
-                .orElse(List.of());
+        added = remarks().filter(remark -> !before.contains(remark)).toList();
     }
 
     /** It is not known what the adapter got last. */
@@ -71,7 +68,7 @@ final class AdapterResults {
             if (step.revision().compareTo(sent.revision()) < 0
                     && carried.contains(step.revision())
                     && (refused == null || step.revision().compareTo(refused) > 0)) {
-                String exceptions = words(touched(step));
+                String exceptions = words(Stream.concat(touched(step), unexplained(steps)));
                 if (!exceptions.isEmpty()) {
                     note(step.transaction(), step.revision(), exceptions);
                 }
@@ -145,6 +142,13 @@ final class AdapterResults {
     private Stream<Remark> remarks() {
         return accounting.notInEffect().orElse(List.of()).stream()
                 .filter(remark -> !remark.status().equals("refused"));
+    }
+
+    /** The new remarks at nodes that no transaction of a Set has edited. Each of them may be the cause. */
+    private Stream<Remark> unexplained(List<Backlog.Step> steps) {
+        return added.stream()
+                .filter(remark ->
+                        steps.stream().flatMap(step -> step.touched().stream()).noneMatch(remark::concerns));
     }
 
     private Stream<Remark> touched(Backlog.Step step) {
