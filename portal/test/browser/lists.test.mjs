@@ -76,10 +76,10 @@ describe('a spreadsheet', () => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'As CSV' }).click()]);
     assert.equal(download.suggestedFilename(), 'acme-device.csv');
     const sheet = readFileSync(await download.path(), 'utf8');
-    assert.match(sheet, /^\ufeffDevice ID,Display name,Description,IMEI,SIM card\r\n/);
+    assert.match(sheet, /^\ufeffDevice ID,Display name,Description,IMEI,SIM card,Owner\r\n/);
 
     await page.getByRole('link', { name: 'Paste rows' }).click();
-    await page.getByLabel('Rows').fill(sheet.replace('Camera 1', 'Camera at the gate') + 'new,New one,,35100000000099,\r\n');
+    await page.getByLabel('Rows').fill(sheet.replace('Camera 1', 'Camera at the gate') + 'new,New one,,35100000000099,,\r\n');
     await page.getByText('1 new, 1 changed, 3 as before').waitFor();
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByText('all rules hold').waitFor();
