@@ -25,7 +25,14 @@ record HoldRecord(
         Reading reading,
         List<String> values) {
     static final HoldRecord NONE = new HoldRecord("", "", null, null, Reading.DONE, List.of());
-    static final Codec<HoldRecord> CODEC = Codec.json(HoldRecord::json, (_, json) -> of(json));
+    private static final Codec<HoldRecord> JSON = Codec.json(HoldRecord::json, (_, json) -> of(json));
+
+    /** The earliest folders of format 7 have only the location, as text. */
+    static final Codec<HoldRecord> CODEC = new Codec<>(
+            JSON.encode(),
+            (id, bytes) -> bytes.length > 0 && bytes[0] == '{'
+                    ? JSON.decode().apply(id, bytes)
+                    : NONE.trusting(Codec.TEXT.decode().apply(id, bytes), ""));
 
     /** Whether its values have been read after a restore. The names are stored. */
     enum Reading {
