@@ -43,9 +43,11 @@ class StoredHoldsTest {
     static void open(@TempDir Path temporary) throws IOException {
         folder = RELEASE.unpackStored(temporary);
         device = PARTS.keep(NetDevice.start());
-        for (String target : List.of("moved", "returned", "managed", "unimported", "watched")) {
+        for (String target : List.of("returned", "managed", "unimported", "watched")) {
             device.configure(target, "/net", "{\"note\": \"theirs\"}");
         }
+        // With the value that another target has imported, it would pass for that target's device.
+        device.configure("moved", "/net", "{\"note\": \"theirs, too\"}");
         device.configure("migrated", "/net", "{\"note\": \"theirs\", \"vlan\": [{\"id\": 7}]}");
         device.configure("remote", "/net", "{\"note\": \"through the proxy\"}");
         relay(19339, device.port());
