@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -11,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Reads the objects by which systems are told apart: those that only one system was sent. It writes nothing. Thread-safe.
  *
- * @param isStray selects the objects that are known to be at a wrong system too, and so prove nothing
+ * @param strays the objects that are known to be at a wrong system too, and so prove nothing
  */
-record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHosts hosts, Predicate<ObjectKey> isStray) {
+record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHosts hosts, Strays strays) {
     /** How many objects of each kind stand for a system. */
     static final int SAMPLE = 10;
 
@@ -44,7 +45,7 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
     }
 
     boolean isProof(WantedObject object) {
-        return !isStray.test(object.key()) && isUnique(object);
+        return !strays.isAnywhere(object.key()) && isUnique(object);
     }
 
     /** An object without secrets that was found at its system may have come with the site's image. */
@@ -92,18 +93,23 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
         return held;
     }
 
-    /** The objects that a route shows, and that only a different system was sent: up to so many of each kind. */
+    /**
+     * The objects that a route shows, and that only a different system was sent: the known strays, and up to so many more of each kind. A
+     * system may stop listing an object that it still has, as SD-Core does with the keys of a card that is in no group.
+     */
     List<WantedObject> foreign(TargetId target, URI route, Set<URI> except, int eachMax) throws BackendException {
         List<WantedObject> candidates = new ArrayList<>();
         for (ObjectKind kind : kinds().toList()) {
-            Stream.concat(
+            List<ObjectKey> known = strays.at(route, kind);
+            Streams.concat(
+                            known.stream(),
                             ledgers.sent(route, kind).limit(SAMPLE).map(WantedObject::key),
                             client.forTarget(target).names(route, kind).stream()
                                     .map(name -> new ObjectKey(kind, route, name)))
                     .distinct()
                     .flatMap(ledgers::namesakes)
                     .filter(object -> !except.contains(object.system()) && isUnique(object))
-                    .limit(eachMax)
+                    .limit((long) known.size() + eachMax)
                     .forEach(candidates::add);
         }
         List<WantedObject> found = shown(target, route, candidates);

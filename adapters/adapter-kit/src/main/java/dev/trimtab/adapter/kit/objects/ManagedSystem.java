@@ -420,6 +420,7 @@ final class ManagedSystem implements AutoCloseable {
             failure = e; // one endpoint out of reach; the others are repaired
         }
         try {
+            recognizer.finishTrust(target, address);
             repair(target);
         } catch (BackendException e) {
             failure = failure == null ? e : failure;

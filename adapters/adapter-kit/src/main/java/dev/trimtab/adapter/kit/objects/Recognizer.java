@@ -61,6 +61,10 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private final Runnable leave;
         private volatile boolean isAnother;
         private boolean isTrusted;
+        
+        /** The target whose person has trusted it, until it shows an object of its own. */
+        private volatile @Nullable TargetId trustedFor;
+
         private volatile Instant searchAt = Instant.MIN;
         private final AtomicInteger searches = new AtomicInteger();
 
@@ -108,7 +112,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         this.neighbours = neighbours;
         this.routes = new Routes(storage);
         this.strays = new Strays(ledgers);
-        this.evidence = new Evidence(client, ledgers, routes, hosts, strays::isAnywhere);
+        this.evidence = new Evidence(client, ledgers, routes, hosts, strays);
     }
 
     Evidence evidence() {
@@ -329,9 +333,26 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             routes.forget(system);
             known.isAnother = false;
             known.isTrusted = true;
+            known.trustedFor = alarm(target, system).isPresent() ? target : null;
         }
         searchSoon();
         health.recognised(system);
+    }
+
+    /**
+     * Claims the strays that {@link #trust} had to leave. A system that was filled by mistake looks like the right one by a second route,
+     * until it has an object of its own.
+     */
+    void finishTrust(TargetId target, URI system) throws BackendException {
+        Known known = systems.get(system);
+        if (known != null
+                && target.equals(known.trustedFor)
+                && !evidence.shown(target, system, evidence.own(system).toList()).isEmpty()) {
+            synchronized (known) {
+                strays.claim(target, system, evidence);
+                known.trustedFor = null;
+            }
+        }
     }
 
     private void searchSoon() {

@@ -37,6 +37,14 @@ final class Strays {
         return found.getOrDefault(system, Set.of()).contains(key);
     }
 
+    /** Those of a kind, under their keys at the wrong system. */
+    List<ObjectKey> at(URI system, ObjectKind kind) {
+        return found.getOrDefault(system, Set.of()).stream()
+                .filter(key -> key.kind().equals(kind))
+                .map(key -> key.at(system))
+                .toList();
+    }
+
     void set(URI system, Stream<WantedObject> objects) {
         Set<ObjectKey> keys = objects.map(WantedObject::key).collect(Collectors.toSet());
         found.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
