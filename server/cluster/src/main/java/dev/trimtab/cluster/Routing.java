@@ -85,7 +85,7 @@ public final class Routing {
 
     /** Of a request that no leader has got. */
     public Failure noLeader() {
-        return new Failure.Unavailable("the leader of the cluster", Duration.ofSeconds(1));
+        return Failure.Unavailable.LEADER;
     }
 
     /** Of a change that the leader may have got, and has not answered. */

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -37,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes under load, while one fault follows another. Afterwards every member has the same history, and it explains all that the clients saw.
  * Then all nodes are lost, and the same holds of the cluster that is restored.
  *
- * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, and {@code -Dtrimtab.faults.minutes=M} ends it earlier. After a failure the nodes' output stays in the folder that is printed.
+ * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, {@code -Dtrimtab.faults.minutes=M} ends it earlier, and
+ * {@code -Dtrimtab.faults.only=REGEX} selects faults. After a failure the nodes' output stays in the folder that is printed.
  */
 @Tag("integration")
 class ClusterFaultsTest {
@@ -45,6 +47,7 @@ class ClusterFaultsTest {
             Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));
     private static final Duration LONGEST =
             Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
+    private static final String ONLY = System.getProperty("trimtab.faults.only", ".*");
     private static final long SEED = Seed.VALUE;
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String SITE = "/site[site-id=berlin]";
@@ -170,15 +173,21 @@ class ClusterFaultsTest {
         Instant end = Instant.now().plus(LONGEST);
         for (; round < ROUNDS && Instant.now().isBefore(end); round++) {
             if (faults.isEmpty()) {
-                faults.addAll(List.of(ClusterFaults.Fault.values()));
+                Stream.of(ClusterFaults.Fault.values())
+                        .filter(fault -> fault.name().matches(ONLY))
+                        .forEach(faults::add);
                 Collections.shuffle(faults, random);
             }
             ClusterFaults.Fault fault = faults.removeLast();
             replaceDeviceGroup(run.faulty(), round);
             int leader = cluster.awaitReady();
             System.out.println(Instant.now() + " round " + round + ": " + fault + ", node " + leader + " leads");
-            run.cause(fault, leader);
-            run.load().awaitWritesAt(cluster.nodes());
+            try {
+                run.cause(fault, leader);
+                run.load().awaitWritesAt(cluster.nodes());
+            } catch (AssertionError | ConditionTimeoutException e) {
+                throw new AssertionError(fault + " while node " + leader + " led: " + e.getMessage(), e);
+            }
         }
     }
 

@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Clients of every node that read and write one leaf until they are closed. Some retry their writes at other nodes, with an idempotency key. */
 final class RegisterClients implements AutoCloseable {
@@ -50,6 +53,7 @@ final class RegisterClients implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     private final Map<Integer, AtomicLong> acknowledged = new ConcurrentHashMap<>();
+    private final Map<Integer, String> lastFailures = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
     private volatile int pauseFactor = PAUSE_FACTOR;
@@ -157,6 +161,7 @@ final class RegisterClients implements AutoCloseable {
                         Kind.ACKNOWLEDGED,
                         JSON.readTree(answer.body()).path("transaction").asLong());
             }
+            lastFailures.put(node, answer.statusCode() + " " + answer.body());
             // The token has expired while the leader's clock is ahead. Nobody knows the number of a transaction whose
             // outcome is not known.
             boolean isRefused = answer.statusCode() == 503
@@ -167,7 +172,8 @@ final class RegisterClients implements AutoCloseable {
                 surprises.add(answer.statusCode() + " " + answer.body());
             }
             return new Outcome(isRefused ? Kind.REFUSED : Kind.UNKNOWN, 0);
-        } catch (IOException | InterruptedException _) {
+        } catch (IOException | InterruptedException e) {
+            lastFailures.put(node, e.toString());
             return new Outcome(Kind.UNKNOWN, 0);
         }
     }
@@ -211,7 +217,31 @@ final class RegisterClients implements AutoCloseable {
         for (int node : nodes) {
             AtomicLong count = acknowledged.computeIfAbsent(node, _ -> new AtomicLong());
             long before = count.get();
-            await("writes at node " + node).atMost(Duration.ofMinutes(3)).until(() -> count.get() > before + 3);
+            try {
+                await().atMost(Duration.ofMinutes(3)).until(() -> count.get() > before + 3);
+            } catch (ConditionTimeoutException e) {
+                throw new AssertionError(
+                        "node " + node + " takes no writes: " + lastFailures.get(node)
+                                + cluster.nodes().stream().map(this::describe).toList(),
+                        e);
+            }
+        }
+    }
+
+    private String describe(int node) {
+        String status = cluster.describe(node)
+                .map(one -> "%s in term %d, ready: %s, at %d %s"
+                        .formatted(one.role(), one.term(), one.ready(), one.transaction(), one.problem()))
+                .orElse("silent");
+        return "\n%d: %s; %s".formatted(node, status, lastWarning(node));
+    }
+
+    private String lastWarning(int node) {
+        try (Stream<String> lines = Files.lines(cluster.folder(node).resolve("server.log"))) {
+            return lines.filter(line -> line.matches("\\S+ (WARN|ERROR) .*"))
+                    .reduce("", (_, last) -> last);
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 

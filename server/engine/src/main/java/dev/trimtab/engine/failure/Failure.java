@@ -149,6 +149,9 @@ public sealed interface Failure {
 
     /** Nothing was changed; the same request may be sent again after {@code retryAfter}. */
     record Unavailable(String dependency, Duration retryAfter) implements Failure {
+        /** While the leadership moves, or no member has it. */
+        public static final Unavailable LEADER = new Unavailable("the leader of the cluster", Duration.ofSeconds(1));
+
         @Override
         public String message() {
             return dependency + " is not available; nothing was changed, try again";

@@ -44,9 +44,9 @@ final class OverloadLog {
         this.nextOfCalls = new AtomicLong(nanos.getAsLong());
     }
 
-    /** A change has failed because something was too slow, or away. */
+    /** A change has failed because something was too slow, or away. A change of the leader has its own lines in the log. */
     void changeFailed(List<Stopwatch.Stage> stages, Failure failure) {
-        if (!isDue(nextOfChanges)) {
+        if (failure.equals(Failure.Unavailable.LEADER) || !isDue(nextOfChanges)) {
             return;
         }
         nextOfCalls.set(nextOfChanges.get());

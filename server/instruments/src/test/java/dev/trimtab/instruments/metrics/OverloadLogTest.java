@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Stopwatch;
+import dev.trimtab.engine.failure.Failure;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,6 +67,13 @@ class OverloadLogTest {
                 .containsExactly(
                         "changes fail, and this node is short of processor time",
                         "requests fail, and this node is short of processor time");
+    }
+
+    @Test
+    void handoverIsNoOverload() {
+        new OverloadLog(now::get, () -> 0.99, Runnable::run).changeFailed(STAGES, Failure.Unavailable.LEADER);
+
+        assertThat(lines).noneMatch(line -> line.contains("processor-percent=\"99\"") && line.contains("leader"));
     }
 
     @Test

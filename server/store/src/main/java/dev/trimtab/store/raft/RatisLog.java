@@ -31,7 +31,6 @@ final class RatisLog implements ReplicatedLog {
     /** Longer than the lease, for clocks that do not run equally fast. */
     private static final long LEASE_WAIT_NANOS = Duration.ofMillis(300).toNanos();
 
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration DRAIN_MAX = Duration.ofSeconds(1);
     private static final int FILLERS_AT_ONCE = 64;
 
@@ -178,7 +177,7 @@ final class RatisLog implements ReplicatedLog {
     }
 
     private static FailureException unavailable() {
-        return new Failure.Unavailable("the leader of the cluster", RETRY_AFTER).asException();
+        return Failure.Unavailable.LEADER.asException();
     }
 
     @Override
