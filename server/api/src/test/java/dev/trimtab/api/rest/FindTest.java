@@ -100,6 +100,26 @@ final class FindTest {
     }
 
     @Test
+    void searchFindsADeviceBeforeItsCardAndItsMembership() {
+        String id = "sim-208930100000001";
+        rest.put(ACME + "/site/paris", """
+                {'sim-card': [{'sim-id': '%1$s', 'imsi': '208930100000001'}], 'device': [{'device-id': '%1$s', 'sim-card': '%1$s'}],
+                 'device-group': [{'device-group-id': 'staff', 'traffic-class': 'video', 'mbr': {'uplink': '5', 'downlink': '6'},
+                 'device': [{'device-id': '%1$s'}]}]}""".formatted(id));
+        List<Answer> answers =
+                List.of(rest.get("/api/v1/search?q=" + id), rest.get("/api/v1/search?q=208930100000001"));
+        rest.delete(ACME + "/site/paris");
+
+        assertThat(answers)
+                .allSatisfy(found -> assertThat(paths(found, "results"))
+                        .startsWith(
+                                "/site[site-id=paris]/device[device-id=" + id + "]",
+                                "/site[site-id=paris]/sim-card[sim-id=" + id + "]",
+                                "/site[site-id=paris]/device-group[device-group-id=staff]/device[device-id=" + id
+                                        + "]"));
+    }
+
+    @Test
     void searchLooksAtAllTargetsOrAtOne() {
         Answer targets = rest.get("/api/v1/search?q=acme");
         Answer first = rest.get("/api/v1/search?q=cameras&limit=1&target=acme");
