@@ -16,6 +16,7 @@ import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +31,8 @@ final class AdapterResults {
     /** Begins the message about values that are not in effect. */
     private static final String EXCEPTIONS = "not all of it is in effect. ";
 
+    private static final String PERHAPS_OLD = "This may be older than the change: ";
+
     private final BackendId backend;
     private final Accounting accounting;
     private final Results results;
@@ -37,8 +40,10 @@ final class AdapterResults {
     private final InstantSource clock;
     /** The transactions that have arrived since the adapter accepted a Set as a whole. */
     private final Set<Long> arrived = new HashSet<>();
-    /** The remarks that the last answer added. After a restart, all of the first answer count. */
+    /** The remarks that the last answer added. */
     private List<Remark> added = List.of();
+    /** Whether there was no answer before that one, as after a restart. Its remarks may then be old. */
+    private boolean isFirstAnswer;
     /** The revision of the previous Set, if it was refused. */
     private @Nullable Revision refused;
 
@@ -52,6 +57,7 @@ final class AdapterResults {
 
     /** The adapter has answered a Set. */
     void answered(Backend adapter) throws BackendUnavailableException {
+        isFirstAnswer = accounting.notInEffect().isEmpty();
         Set<Remark> before = Set.copyOf(accounting.notInEffect().orElse(List.of()));
         accounting.refresh(adapter);
         added = remarks().filter(remark -> !before.contains(remark)).toList();
@@ -68,7 +74,7 @@ final class AdapterResults {
             if (step.revision().compareTo(sent.revision()) < 0
                     && carried.contains(step.revision())
                     && (refused == null || step.revision().compareTo(refused) > 0)) {
-                String exceptions = words(Stream.concat(touched(step), unexplained(steps)));
+                String exceptions = words(step, unexplained(steps));
                 if (!exceptions.isEmpty()) {
                     note(step.transaction(), step.revision(), exceptions);
                 }
@@ -109,7 +115,7 @@ final class AdapterResults {
         return steps.stream()
                 .filter(step -> step.revision().equals(sent.revision()))
                 .findFirst()
-                .map(step -> words(Stream.concat(touched(step), added.stream())))
+                .map(step -> words(step, added.stream()))
                 .or(() -> results.noted(
                                 sent.transaction(), backend) // it is sent again, and its paths are not known any more
                         .filter(result -> result.status() == TargetResult.Status.APPLIED)
@@ -155,8 +161,23 @@ final class AdapterResults {
         return remarks().filter(remark -> step.touched().stream().anyMatch(remark::concerns));
     }
 
+    /** @param elsewhere the new remarks that a transaction may have caused at nodes that it did not edit */
+    private String words(Backlog.Step step, Stream<Remark> elsewhere) {
+        Set<String> own = touched(step).map(Remark::reason).collect(Collectors.toCollection(LinkedHashSet::new));
+        return joined(Stream.concat(
+                own.stream(),
+                elsewhere
+                        .filter(remark -> !own.contains(remark.reason()))
+                        .map(remark ->
+                                (isFirstAnswer && !remark.awaitsAttach() ? PERHAPS_OLD : "") + remark.reason())));
+    }
+
     private static String words(Stream<Remark> remarks) {
-        String reasons = remarks.map(Remark::reason).distinct().collect(Collectors.joining(" "));
+        return joined(remarks.map(Remark::reason));
+    }
+
+    private static String joined(Stream<String> sentences) {
+        String reasons = sentences.distinct().collect(Collectors.joining(" "));
         return reasons.isEmpty() ? "" : EXCEPTIONS + reasons;
     }
 
