@@ -1,5 +1,6 @@
-import { Component, inject, resource, signal } from '@angular/core';
+import { Component, computed, inject, resource, signal } from '@angular/core';
 import { Http } from '@portal/api/http';
+import { Problem } from '@portal/api/problem';
 import { url } from '@portal/api/url';
 import { Attempt } from '@portal/ui/attempt';
 import { Empty } from '@portal/ui/empty';
@@ -39,6 +40,11 @@ export class MyDevicesPage {
 
   protected readonly standing = standingOf;
   protected readonly attempt = new Attempt();
+  protected readonly failure = computed(() => {
+    const error = this.attempt.failure();
+    const isRefused = error instanceof Problem && error.status === 409;
+    return isRefused ? new Problem(409, { ...error.body, title: 'Your device is not suspended' }) : error;
+  });
   protected readonly mine = resource({ loader: ({ abortSignal }) => this.http.get(url('/api/v1/me/devices'), undefined, abortSignal) });
   protected readonly shown = latest(this.mine);
   /** The device that somebody is asked about before it is suspended. */

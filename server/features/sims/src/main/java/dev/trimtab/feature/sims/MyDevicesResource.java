@@ -128,7 +128,7 @@ final class MyDevicesResource {
                 .addKeyValue("reason", refusal.failure().message())
                 .log("an owner has reported a device lost, and its SIM card could not be suspended");
         return new Failure.FailedPrecondition(
-                        "The device is not suspended, because only an administrator can change it at the moment. Call yours now.")
+                        "Changes to this device are locked, or need an administrator's approval. Call your administrator now to have it suspended.")
                 .asException();
     }
 }
