@@ -74,6 +74,7 @@ export type Slot =
   | 'figure' // the sum of a measured leaf; inputs `target`, `title`, and `path` as text
   | 'node-top' // inputs `target` and `path`
   | 'node-values' // above a node's values; the same inputs
+  | 'row' // beside the name of an entry in a table; inputs `target`, the list's `path`, `entry`, and the page's `entries`
   | 'selection' // below the buttons for the ticked entries of a list; inputs `target` and `entries`
   | 'field' // below a field, for administrators; input `spot`
   | 'commit' // below the button that commits the basket; inputs `comment`, `isReady`, and the page's `attempt`

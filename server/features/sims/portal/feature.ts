@@ -16,6 +16,7 @@ export const FEATURE: Extension = {
   home: async http => ((await http.get(MINE)).allowed ? '/my-devices' : undefined),
   cards: [
     { slot: 'node-top', at: '/site/device', load: () => import('./suspend-card').then(m => m.SuspendCard) },
+    { slot: 'row', at: '/site/device', load: () => import('./card-mark').then(m => m.CardMark) },
     { slot: 'selection', at: '/site/device', load: () => import('./suspend-selected').then(m => m.SuspendSelected) },
   ],
   importers: [{ at: '/site/sim-card', needs: 'keys', name: "Import a vendor's file", route: ['sims', 'import'] }],

@@ -19,7 +19,11 @@ export interface SitePhone extends Phone {
 export type Step = 'Suspend' | 'Resume';
 
 type Device = Record<string, unknown> & { 'sim-card'?: string; state?: { connected?: string } };
-type Card = Pick<Phone, 'session'> & { status?: Phone['card']; enable?: boolean };
+export type Card = Pick<Phone, 'session'> & { status?: Phone['card']; enable?: boolean };
+
+export function statusOf({ status = 'active', enable = true }: Card): Phone['card'] {
+  return status === 'active' && !enable ? 'disabled' : status;
+}
 
 /** What can be done with a device. A card that is retired or in stock is changed on its own page. */
 export function stepOf(phone: Phone): Step | undefined {
@@ -48,9 +52,9 @@ export class Phones {
     const name = entryTitle(device, path.at(-1)!.keys);
     if (!device['sim-card']) return { name, card: 'none', isEnabled: true };
     const cardPath = child(path.slice(0, -1), 'sim-card', { 'sim-id': device['sim-card'] });
-    const { status = 'active', enable = true, session } = await this.configurations.get<Card>(target, cardPath, { content: 'all' }, signal);
+    const card = await this.configurations.get<Card>(target, cardPath, { content: 'all' }, signal);
     const connected = device.state?.connected ? device.state.connected !== 'No' : undefined;
-    return { name, card: status === 'active' && !enable ? 'disabled' : status, session, connected, cardPath, isEnabled: enable };
+    return { name, card: statusOf(card), session: card.session, connected, cardPath, isEnabled: card.enable ?? true };
   }
 
   /** Takes the step for those devices to which it applies. Answers the id of the request if it needs an approval. */

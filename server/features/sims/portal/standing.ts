@@ -10,7 +10,7 @@ export interface Standing {
   text: string;
 }
 
-export function isWithdrawn({ card }: Phone): boolean {
+export function isWithdrawn({ card }: Pick<Phone, 'card'>): boolean {
   return card === 'suspended' || card === 'disabled' || card === 'retired';
 }
 

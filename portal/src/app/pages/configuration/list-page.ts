@@ -16,6 +16,7 @@ import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
 import { editAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
+import { Cards } from '../../ui/cards';
 import { CopyButton } from '../../ui/copy-button';
 import { Crumbs } from '../../ui/crumbs';
 import { Empty } from '../../ui/empty';
@@ -46,7 +47,7 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
+  imports: [Cards, ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },
@@ -124,7 +125,8 @@ export class ListPage {
 
   private shownFields(): string {
     const { keys, title, fields } = this.columns();
-    return [...keys, ...(title ? [title] : []), ...(this.chosen() ?? fields).map(field => field.key)].join(',');
+    const read = [...fields, ...(this.chosen() ?? [])].map(field => field.key); // the cards of a row need the usual ones
+    return [...new Set([...keys, ...(title ? [title] : []), ...read])].join(',');
   }
 
   protected chooseColumns(keys?: string[]): void {
