@@ -50,7 +50,7 @@ describe('the first page', () => {
     await call(page, 'Shelve', 'Shelve');
     await page.getByText('1 shelved').click();
     await page.getByRole('button', { name: 'Unshelve' }).click();
-    await call(page, 'Close', 'Set operator state');
+    await call(page, 'Close', 'Close the alarm');
     await page.getByText('1 closed').click();
     await page.getByRole('button', { name: 'Reopen' }).click();
 

@@ -19,10 +19,13 @@ import { ActionOutput } from './action-output';
 interface Call {
   action: NodeAction;
   input: object;
+  title?: string;
 }
 
+const titleOf = ({ title, action }: Call): string => title ?? label(withoutModule(action.name));
+
 export async function showDialog(injector: Injector, data: Call): Promise<boolean> {
-  const look = { width: '680px', maxWidth: 'calc(100vw - 16px)', ariaLabel: label(withoutModule(data.action.name)) };
+  const look = { width: '680px', maxWidth: 'calc(100vw - 16px)', ariaLabel: titleOf(data) };
   const dialog = injector
     .get(MatDialog)
     .open<ActionDialog, Call, boolean>(ActionDialog, { data, ...look, disableClose: true, delayFocusTrap: false });
@@ -74,7 +77,7 @@ export class ActionDialog {
   private readonly close = viewChild<ElementRef<HTMLElement>>('close');
   protected readonly dialog = inject<MatDialogRef<ActionDialog, boolean>>(MatDialogRef);
   protected readonly action = this.call.action;
-  protected readonly title = label(withoutModule(this.action.name));
+  protected readonly title = titleOf(this.call);
   protected readonly path = parsePath(this.action.path);
   protected readonly document = new NodeDocument(layout(this.action.input), this.call.input);
   /** A form has no controls for lists; its JSON has them. */

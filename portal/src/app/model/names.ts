@@ -4,11 +4,11 @@ import { Schema } from './schema';
 
 /** Written in capitals by everybody. */
 const CAPITALS = new Set(
-  '4g 5g acl api apn arp as bfd bgp ce cpu dhcp dn dns dnn dscp evpn gnb gnmi grpc http https iccid icmp id imei imsi ip ipv4 ipv6 isis l2vpn l3vpn lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pe pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf vxlan'.split(' '),
+  '4g 5g acl amf api apn arp as bfd bgp ce cpu dhcp dn dns dnn dscp evpn gbr gnb gnmi grpc hss http https iccid icmp id imei imsi ip ipv4 ipv6 isis json l2vpn l3vpn lacp ldp lldp lte mac mbr mcc mme mnc mpls msisdn mtu nat nssf ntp ospf pcc pci pdb pdu pe pelr plmn prb qci qos ran rrm sd sim slo smf snmp sqn ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf vxlan yaml'.split(' '),
 );
 
 /** Names with a capital inside. */
-const SPELLINGS = new Map([['pagerduty', 'PagerDuty']]);
+const SPELLINGS = new Map([['oauth', 'OAuth'], ['opc', 'OPc'], ['pagerduty', 'PagerDuty'], ['xpath', 'XPath']]);
 
 export function isAbbreviation(word: string): boolean {
   return CAPITALS.has(word.toLowerCase());

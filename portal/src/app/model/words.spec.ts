@@ -8,8 +8,12 @@ it('shows no ISO time in a message', () => assert.doesNotMatch(readable('until 2
 
 it('spells the terms of routers in capitals', () => assert.deepEqual([plural('l3vpn'), label('pe-port')], ['L3VPNs', 'PE port']));
 
+it('spells the functions of a mobile core in capitals', () => assert.equal(label('amf-endpoint'), 'AMF endpoint'));
+
 it('breaks a URL only between its words', () =>
   assert.deepEqual(
     urlPieces('At http://webui.example:5000/config.').map(({ text }) => text),
     ['At ', 'http://', 'webui', '.example:5000', '/config.'],
   ));
+
+it('keeps an IP address whole', () => assert.equal(urlPieces('http://10.0.0.1:5000/config')[1].text, '10.0.0.1:5000'));

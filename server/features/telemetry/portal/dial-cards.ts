@@ -19,7 +19,7 @@ const PACE = 5000;
       <tt-dial-card class="card" [target]="target()" [dial]="one.dial" [name]="one.name" />
     }
     @if (unmeasured(); as names) {
-      <p class="card soft">{{ names }}: not measured. An administrator can add a measurement under Dials.</p>
+      <p class="card soft">{{ names }}: not measured. The server's administrator can add a dial, which reads the value from Prometheus.</p>
     }
   `,
   styles: `

@@ -51,11 +51,11 @@ export class AlarmRow {
   }
 
   /** Opens the form of an action. */
-  protected async ask(name: string, input: object): Promise<void> {
+  protected async ask(name: string, input: object, title?: string): Promise<void> {
     await this.attempt.run(async () => {
       const action = (await this.actions.callable(SYSTEM, parsePath(this.alarm().path))).find(one => one.name === name);
       if (!action) throw Problem.local('You may not do this.');
-      void openAction(this.injector, action, input); // the alarm may leave the list before the form is closed
+      void openAction(this.injector, action, input, title); // the alarm may leave the list before the form is closed
     });
   }
 }

@@ -101,10 +101,10 @@ final class CoreCheck {
         if (!excess.isEmpty()) {
             refuse(
                     slice,
-                    "its user plane has no room for new rules for "
+                    "its user plane has no room for a rule on a network of size "
                             + Joiner.on(", ").join(excess)
                             + ", and would let denied traffic pass. It holds " + RuleShape.AT_USER_PLANE_MAX
-                            + " kinds of rules for all its slices: each prefix length is one kind without endpoints, one with ports and one with all ports;"
+                            + " kinds of rules for all its slices: each prefix length is one kind with any protocol, one with ports and one with all ports of a protocol;"
                             + " ALLOW-PUBLIC takes four. Use prefix lengths that the slice has already, or give it a user plane of its own");
         }
     }

@@ -48,6 +48,6 @@ record RuleShape(int prefixLength, boolean hasProtocol, boolean hasPorts) {
 
     @Override
     public String toString() {
-        return "/" + prefixLength + (hasPorts ? " with ports" : hasProtocol ? " with all ports" : " without endpoints");
+        return "/" + prefixLength + (hasPorts ? " with ports" : hasProtocol ? " with all ports" : " with any protocol");
     }
 }

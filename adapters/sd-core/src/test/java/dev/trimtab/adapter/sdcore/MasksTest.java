@@ -48,7 +48,7 @@ class MasksTest extends PhoneFixture {
 
         deny(32);
 
-        assertRefused(acme, "no room for new rules for /32 without endpoints");
+        assertRefused(acme, "no room for a rule on a network of size /32 with any protocol");
     }
 
     @Test
@@ -57,7 +57,7 @@ class MasksTest extends PhoneFixture {
         other.at("/upf/0").put("address", "upf-hall");
         other.filter("own", "203.0.113.0/26", false);
 
-        assertRefused(other, "/26 without endpoints");
+        assertRefused(other, "/26 with any protocol");
         assertThat(backend.preview(other.id, other.configuration()).getFirst().text())
                 .doesNotContain("acme", "hall-alpha", "net-", "/22");
     }
@@ -77,7 +77,7 @@ class MasksTest extends PhoneFixture {
         apply(acme);
 
         deny(30);
-        assertRefused(acme, "/30 without endpoints");
+        assertRefused(acme, "/30 with any protocol");
     }
 
     @Test
