@@ -123,12 +123,25 @@ it('suspends a device in three clicks, and says that it is on the network until 
   await menu(page).getByRole('link', { name: 'Overview' }).click();
   await page.getByText('card-scanner at').first().waitFor();
   assert.equal(await page.getByText('All is well').count(), 0);
+  await says(page, 'partly in effect');
   await look(portal, page, 'enterprise alarm');
 
-  await page.goBack();
+  await menu(page).getByRole('link', { name: 'Devices' }).click();
+  await says(page.getByRole('row', { name: 'scanner' }), 'suspended');
+  assert.equal(await page.getByRole('table').getByText('suspended').count(), 1);
+  await look(portal, page, 'enterprise devices');
+
+  const { page: site } = await as('manager', `targets/acme?path=${SITE}`);
+  const sessions = site.getByRole('region', { name: 'Running sessions' });
+  await sessions.getByText('card-scanner at').waitFor();
+  await site.locator('tt-target-sync').getByText('partly in effect').waitFor();
+  await look(portal, site, 'enterprise site with a session');
+
+  await page.getByRole('link', { name: 'scanner', exact: true }).click();
   await put(`${SITE}/connectivity-service/core-5g/amf-endpoint`, new URL(core.at).origin);
   await says(service(page), 'suspended, off the network');
   assert.ok(!(await hasSession('scanner')));
+  await sessions.waitFor({ state: 'detached' });
   await press(service(page), 'Resume');
   await service(page).getByRole('button', { name: 'Suspend' }).waitFor();
 });

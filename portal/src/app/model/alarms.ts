@@ -1,7 +1,7 @@
 import type { Alarm, AlarmList } from './api-types';
 import { label, withoutModule } from './names';
 import { named } from './objects';
-import { parsePath } from './path';
+import { parsePath, Path } from './path';
 
 export type { Alarm, AlarmList };
 export type SimilarAlarms = NonNullable<AlarmList['groups']>[number];
@@ -9,6 +9,7 @@ type Severity = Alarm['severity'];
 
 /** The label by which alarms are grouped until somebody chooses another. */
 export const USUAL_LABEL = 'trimtab/model';
+const SESSION_TYPES = ['awaits-attach', 'session-not-ended', 'session-not-known'];
 const CAUSES_MAX = 5;
 const CAUSE_LENGTH_MAX = 120;
 
@@ -24,14 +25,26 @@ export function isSevere(severity: Severity): boolean {
   return severity === 'critical' || severity === 'major';
 }
 
+/** The alarms about devices whose sessions a change has not reached. Their backend is in sync, but their target is only partly in effect. */
+export function sessionAlarms(alarms: Alarm[] = []): Alarm[] {
+  return alarms
+    .flatMap(alarm => [alarm, ...alarm.beneath])
+    .filter(({ type }) => SESSION_TYPES.includes(type))
+    .filter(alarm => alarm.operatorState !== 'closed' || placeOf(alarm).length); // for a whole target, only a person can tell their end
+}
+
+export function placeOf({ resource }: Alarm): Path {
+  return parsePath(resource.slice(resource.indexOf(':') + 1));
+}
+
 /** The qualifier `default` is the name of a target's only backend, which nobody has given it. */
 export function whatOf({ type, qualifier }: Alarm): string {
   return label(withoutModule(type)) + (qualifier && qualifier !== 'default' ? `: ${qualifier}` : '');
 }
 
 /** Its resource as people speak of it, such as "acme / Site berlin". */
-export function whereOf({ resource, target }: Alarm): string {
-  const path = parsePath(resource.slice(resource.indexOf(':') + 1));
+export function whereOf(alarm: Alarm): string {
+  const [path, target] = [placeOf(alarm), alarm.target];
   if (!path.length) return target === 'system' ? 'This server' : target;
   const { above, name, leaf } = named(target, path);
   return (target === 'system' ? '' : above) + name + (leaf ? `, ${leaf}` : '');

@@ -14,5 +14,12 @@ export const FEATURE: Extension = {
       words: 'notifications mail webhook alertmanager slack teams pagerduty',
     },
   ],
-  cards: [{ slot: 'field', at: '/system/alarms/route/min-severity', load: () => import('./route-test').then(m => m.RouteTest) }],
+  cards: [
+    { slot: 'field', at: '/system/alarms/route/min-severity', load: () => import('./route-test').then(m => m.RouteTest) },
+    ...['/', '/site', '/site/slice', '/site/device-group', '/site/sim-card'].map(at => ({
+      slot: 'node-top' as const,
+      at,
+      load: () => import('./running-sessions').then(m => m.RunningSessions),
+    })),
+  ],
 };

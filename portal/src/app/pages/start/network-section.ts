@@ -1,6 +1,8 @@
-import { Component, computed, input } from '@angular/core';
+import { Component, computed, inject, input } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Kind } from '../../api/overview';
+import { Attention } from '../../frame/attention';
+import { sessionAlarms } from '../../model/alarms';
 import { tally } from '../../model/health';
 import { plural } from '../../model/names';
 import { Figures } from '../../network/figures';
@@ -113,13 +115,18 @@ import { syncWord } from '../../ui/sync';
   `,
 })
 export class NetworkSection {
+  private readonly alarms = inject(Attention).alarms.value;
   readonly kinds = input.required<Kind[]>();
   protected readonly word = syncWord;
 
+  private readonly withSessions = computed(() => new Set(sessionAlarms(this.alarms()?.alarms).map(alarm => alarm.target)));
   private readonly named = computed(() =>
     this.kinds().map(kind => ({
       ...kind,
       name: kind.name ?? plural(kind.model),
+      targets: kind.targets.map(one =>
+        one.sync === 'in-sync' && this.withSessions().has(one.name) ? { ...one, sync: 'partly-in-effect' } : one,
+      ),
       // The orders of a service never have a backend of their own.
       shares: Object.entries(kind.sync)
         .filter(([sync, count]) => sync !== 'none' || count < kind.count)

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Says what a change leaves as it was for the devices that are attached: the core changes no session and ends none. The remarks are
- * about one change, and go with the next; {@link SiteStates} reports the sessions until they end. Source: ADR 83.
+ * for the preview and the result of one change; {@link SiteStates} reports the sessions until they end. Source: ADR 83.
  */
 final class LiveSessions {
     private static final String LASTS =

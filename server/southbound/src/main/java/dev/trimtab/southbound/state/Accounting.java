@@ -47,7 +47,12 @@ public final class Accounting {
             log.atDebug().setCause(e).log("the adapter has no accounting");
             last = null;
         }
-        report.partlyInEffect(notInEffect().map(remarks -> !remarks.isEmpty()).orElse(false));
+        report.partlyInEffect(notInEffect().orElse(List.of()).stream().anyMatch(Accounting::isLasting));
+    }
+
+    /** A remark on running sessions is about one change, and says nothing of the target's state. See ADR 83. */
+    private static boolean isLasting(Remark remark) {
+        return !remark.awaitsAttach();
     }
 
     /** The values that should have an effect and have none; empty while that is unknown. */
@@ -55,10 +60,11 @@ public final class Accounting {
         return Optional.ofNullable(last).map(Answer::notInEffect);
     }
 
-    /** That, and what asks nothing of a system as far as the adapter tells it now. */
+    /** The lasting ones of those, and what asks nothing of a system as far as the adapter tells it now. */
     public Optional<List<Remark>> all() {
         return Optional.ofNullable(last)
                 .map(answer -> Stream.concat(answer.notInEffect.stream(), notNeeded(answer).stream())
+                        .filter(Accounting::isLasting)
                         .toList());
     }
 

@@ -22,6 +22,7 @@ public final class SessionAlarms implements AlarmSource {
     private static final AlarmType NOT_ENDED = new AlarmType(
             "session-not-ended",
             "With SD-Core, set amf-endpoint at the site's 5G core: Trimtab then ends the sessions of suspended cards."
+                    + " If a card is deleted, add it again as suspended; the history has its IMSI."
                     + " Otherwise end the session at the core or at the base station."
                     + " If the site is deleted, Trimtab no longer asks its core, so close this alarm then.");
     static final AlarmType NOT_KNOWN = new AlarmType(

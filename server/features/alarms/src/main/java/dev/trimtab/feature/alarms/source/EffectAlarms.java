@@ -42,7 +42,9 @@ public final class EffectAlarms implements AlarmSource {
         this.targets = targets;
         this.backends = backends;
         this.outdated = new TargetFindings(targets, Aspect.STATE);
-        this.partly = new TargetsWithStatus(targets, "partly-in-effect");
+        this.partly = new TargetsWithStatus(
+                targets,
+                target -> !backends.notInEffect(target).orElse(List.of()).isEmpty());
     }
 
     @Override

@@ -6,23 +6,28 @@ import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** The targets whose status has a certain leaf. It reads only the status of those that have changed. For one thread. */
+/** The targets that meet a condition, which is tested only when their status changes. For one thread. */
 final class TargetsWithStatus {
     private final Targets targets;
-    private final String leaf;
+    private final Predicate<TargetId> condition;
     private final Set<TargetId> found = new TreeSet<>();
     private long lastChange;
 
     TargetsWithStatus(Targets targets, String leaf) {
+        this(targets, target -> BackendAlarms.status(targets, target).at(leaf).exists());
+    }
+
+    TargetsWithStatus(Targets targets, Predicate<TargetId> condition) {
         this.targets = targets;
-        this.leaf = leaf;
+        this.condition = condition;
     }
 
     List<TargetId> get() {
         long newest = targets.changes().last();
         for (TargetId target : targets.changes().after(lastChange, Set.of(Aspect.STATUS))) {
-            if (BackendAlarms.status(targets, target).at(leaf).exists()) {
+            if (condition.test(target)) {
                 found.add(target);
             } else {
                 found.remove(target);
