@@ -27,7 +27,7 @@ const FIELDS = sheetFields(LIST);
 
 describe('a sheet', () => {
   it('has the keys first, and names that tell columns apart', () => {
-    assert.deepEqual(headersOf(FIELDS), ['ID', 'Display name', 'Behavior', 'Tags', 'MBR uplink', 'Gbr uplink']);
+    assert.deepEqual(headersOf(FIELDS), ['ID', 'Display name', 'Behavior', 'Tags', 'MBR uplink', 'GBR uplink']);
   });
 
   it('comes back as it was exported', () => {
