@@ -57,10 +57,11 @@ final class ClusterBench {
             if (isAsked.test("cluster.set.")) {
                 Etcd.start(folder.resolve("etcd-cluster"), NODES).ifPresent(etcd -> compare(cluster, etcd, show));
             }
-            if (isAsked.test("cluster.fail-over") || isAsked.test("cluster.rolling-restart")) {
-                Row kills = failOver(cluster);
-                show.accept(kills);
-                show.accept(rollingRestart(cluster, kills.value()));
+            if (isAsked.test("cluster.fail-over")) {
+                show.accept(failOver(cluster));
+            }
+            if (isAsked.test("cluster.rolling-restart")) {
+                show.accept(rollingRestart(cluster));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -155,21 +156,11 @@ final class ClusterBench {
         }
     }
 
-    /** From the kill until a follower acknowledges a Set. */
     private Row failOver(LocalCluster cluster) {
         long[] nanos = new long[KILLS];
         for (int kill = 0; kill < KILLS; kill++) {
-            int leader = cluster.awaitReady();
-            try (var client = new Client(cluster.process(leader % NODES + 1))) {
-                setWithRetries(client, "before " + kill);
-                long killed = System.nanoTime();
-                cluster.process(leader).kill();
-                setWithRetries(client, "after " + kill);
-                nanos[kill] = System.nanoTime() - killed;
-            }
-            cluster.start(leader);
+            nanos[kill] = pauseAfterKill(cluster);
         }
-        cluster.awaitReady();
         return besideEtcd(
                 "cluster.fail-over",
                 KILLS + " kills of the leader",
@@ -177,17 +168,38 @@ final class ClusterBench {
                 folder.resolve("etcd-kills"));
     }
 
-    /** The slowest Set of a client that retries at a node that stays, while each node stops and starts in turn. A Set that never succeeds ends the bench. */
-    private static Row rollingRestart(LocalCluster cluster, double secondsAfterKill) {
+    /** From a kill of the leader until a follower acknowledges a Set. Returns when the killed node is back. */
+    private static long pauseAfterKill(LocalCluster cluster) {
+        int leader = cluster.awaitReady();
+        long nanos;
+        try (var client = new Client(cluster.process(leader % NODES + 1))) {
+            setWithRetries(client, "before " + System.nanoTime());
+            long killed = System.nanoTime();
+            cluster.process(leader).kill();
+            setWithRetries(client, "after " + killed);
+            nanos = System.nanoTime() - killed;
+        }
+        cluster.start(leader);
+        cluster.awaitReady();
+        return nanos;
+    }
+
+    /**
+     * The slowest Set of a client that retries at a node that stays, while each node stops and starts in turn. Kills and rolling restarts take
+     * turns. A Set that never succeeds ends the bench.
+     */
+    private static Row rollingRestart(LocalCluster cluster) {
         long[] nanos = new long[ROLLING_RESTARTS];
+        long[] afterKills = new long[ROLLING_RESTARTS];
         for (int round = 0; round < ROLLING_RESTARTS; round++) {
+            afterKills[round] = pauseAfterKill(cluster);
             for (int node : cluster.nodes()) {
                 nanos[round] = Math.max(nanos[round], longestSetDuringRestart(cluster, node));
             }
         }
         Sample longest = Sample.ofOneByOne(nanos);
         double seconds = longest.p50().toMillis() / 1e3;
-        double ratio = seconds / secondsAfterKill;
+        double ratio = seconds * 1e3 / Sample.ofOneByOne(afterKills).p50().toMillis();
         return new Row(
                 "cluster.rolling-restart",
                 "longest pause; no Set fails",
