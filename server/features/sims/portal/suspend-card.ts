@@ -33,9 +33,9 @@ import { isWithdrawn, standingOf } from './standing';
         </div>
         @if (mayLast()) {
           <p>
-            The core has not ended its session. With SD-Core, Trimtab ends it once the site's
-            <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a> has an AMF endpoint. Otherwise end it at
-            the core or at the base station.
+            The core has not reported the end of its session. With SD-Core, Trimtab ends it at the AMF endpoint of the site's
+            <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a>. If it goes on, set or correct that
+            endpoint, or end the session at the core or at the base station.
           </p>
         }
         @if (approval(); as id) {

@@ -1,6 +1,7 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
+import { Targets } from '../../api/targets';
 import { Part, valueAt } from '../../model/fields';
 import { titleOf } from '../../model/names';
 import { descend, Path } from '../../model/path';
@@ -35,6 +36,12 @@ const WORDS: Record<Finding['result'] | 'passed', { tone: Tone; text: string }> 
     } @else if (rows().length) {
       <section class="card" [attr.aria-label]="title(part().name, part().schema)">
         <h2>{{ title(part().name, part().schema) }}</h2>
+        @if (isRefused()) {
+          <p role="status">
+            These checks are about an earlier configuration, because the
+            <a [routerLink]="['/targets', target(), 'backend']">backend has refused a change</a>.
+          </p>
+        }
         <dl>
           @for (row of rows(); track row.title) {
             <dt>{{ row.title }}</dt>
@@ -84,6 +91,7 @@ const WORDS: Record<Finding['result'] | 'passed', { tone: Tone; text: string }> 
 })
 export class ChecklistCard {
   private readonly api = inject(Configurations);
+  private readonly targets = inject(Targets);
   readonly target = input.required<string>();
   /** Of the node that has the container. */
   readonly path = input.required<Path>();
@@ -95,6 +103,11 @@ export class ChecklistCard {
     loader: async ({ params: { target, path } }) => (await this.api.find(target, path, { content: 'state' })) ?? {},
   });
   private readonly shown = latest(this.state, this.path);
+  private readonly refusal = resource({
+    params: this.target,
+    loader: ({ params, abortSignal }) => this.targets.get(params, abortSignal).then(({ state }) => state?.sync === 'refused', () => false),
+  });
+  protected readonly isRefused = latest(this.refusal, this.target);
 
   protected readonly rows = computed(() => {
     const state = (this.shown() ?? {}) as { check?: Finding[] };
@@ -118,5 +131,6 @@ export class ChecklistCard {
 
   constructor() {
     refresh(() => this.state.reload(), 5000);
+    refresh(() => this.refusal.reload(), 5000);
   }
 }

@@ -238,8 +238,7 @@ final class RegisterClients implements AutoCloseable {
 
     private String lastWarning(int node) {
         try (Stream<String> lines = Files.lines(cluster.folder(node).resolve("server.log"))) {
-            return lines.filter(line -> line.matches("\\S+ (WARN|ERROR) .*"))
-                    .reduce("", (_, last) -> last);
+            return lines.filter(line -> line.matches("\\S+ (WARN|ERROR) .*")).reduce("", (_, last) -> last);
         } catch (IOException e) {
             return e.toString();
         }

@@ -99,13 +99,17 @@ final class CoreCheck {
     private void checkMasks(WantedObject slice, Collection<JsonNode> before, Collection<JsonNode> after) {
         Set<RuleShape> excess = RuleRoom.excess(slice.body(), before, after);
         if (!excess.isEmpty()) {
+            int tooMany = Math.min(
+                    excess.size(), RuleShape.beside(slice.body(), after).size() - RuleShape.AT_USER_PLANE_MAX);
+            boolean fitsAlone = RuleShape.ofSlice(slice.body()).size() <= RuleShape.AT_USER_PLANE_MAX;
             refuse(
                     slice,
-                    "its user plane has no room for a rule on a network of size "
-                            + Joiner.on(", ").join(excess)
-                            + ", and would let denied traffic pass. It holds " + RuleShape.AT_USER_PLANE_MAX
-                            + " kinds of rules for all its slices: each prefix length is one kind with any protocol, one with ports and one with all ports of a protocol;"
-                            + " ALLOW-PUBLIC takes four. Use prefix lengths that the slice has already, or give it a user plane of its own");
+                    "its user plane has no room for all rules, and would let denied traffic pass. It holds "
+                            + RuleShape.AT_USER_PLANE_MAX
+                            + " kinds of rules for all its slices, and ALLOW-PUBLIC takes four. The change adds these kinds: "
+                            + Joiner.on(", ").join(excess) + ". Remove " + tooMany
+                            + " of them, for example by using one prefix length for several applications"
+                            + (fitsAlone ? ", or give the slice a user plane of its own" : ""));
         }
     }
 

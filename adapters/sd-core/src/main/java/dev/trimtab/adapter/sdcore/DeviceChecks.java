@@ -88,7 +88,7 @@ final class DeviceChecks {
         } else if (!subscriber.path(Subscribers.SERVED).asBoolean()) {
             checks.fail("core", "The core does not serve this subscriber yet.", service);
         }
-        checkAttached(subscriber, checks);
+        checkAttached(subscriber, hasService, service, checks);
         if (subscriber.has("last-connected")) {
             checks.json.put("last-seen", subscriber.path("last-connected").asText());
         }
@@ -96,9 +96,12 @@ final class DeviceChecks {
     }
 
     /** A core tells who is registered, but not whom it has rejected. So only an attach shows that the card in the device has the right keys. */
-    private static void checkAttached(JsonNode subscriber, Checks checks) {
+    private static void checkAttached(JsonNode subscriber, boolean hasService, Path service, Checks checks) {
         String connected = subscriber.path("connected").asText();
         if (connected.equals("Yes") || connected.equals("Idle")) {
+            if (!hasService) {
+                checks.fail("attached", "The device is still attached, although its SIM card has no service.", service);
+            }
             return;
         }
         if (!checks.json.path("ready").asBoolean()) {

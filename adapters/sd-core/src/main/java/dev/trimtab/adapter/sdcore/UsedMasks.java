@@ -1,12 +1,15 @@
 package dev.trimtab.adapter.sdcore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -54,8 +57,12 @@ final class UsedMasks {
             return false;
         }
         URI core = slice.key().endpoint();
-        Set<RuleShape> present = RuleShape.beside(
-                slice.body(), objects.accepted(core, Kinds.NETWORK_SLICE).values());
+        Map<String, JsonNode> slices = new HashMap<>(objects.accepted(core, Kinds.NETWORK_SLICE));
+        Set<RuleShape> present = RuleShape.beside(slice.body(), slices.values());
+        slices.put(slice.key().name(), slice.body());
+        if (RuleShape.beside(slice.body(), slices.values()).size() > RuleShape.AT_USER_PLANE_MAX) {
+            return false; // no restart helps
+        }
         Set<RuleShape> wanted = RuleShape.ofSlice(slice.body());
         Set<String> used = Sets.newHashSet(
                 stored.get(core).path(SharedInventory.upfName(slice.body())).fieldNames());

@@ -69,6 +69,10 @@ class DeviceChecksTest extends KeysFixture {
 
         assertThat(attach()).isInstanceOf(Attachment.Session.class);
         await().until(() -> !readiness().has("check"));
+
+        acme.at("/sim-card/0").put("enable", false);
+        apply();
+        await().until(() -> readiness().toString().contains("still attached, although"));
     }
 
     private JsonNode readiness() {

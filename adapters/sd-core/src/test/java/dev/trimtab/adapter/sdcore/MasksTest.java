@@ -48,7 +48,10 @@ class MasksTest extends PhoneFixture {
 
         deny(32);
 
-        assertRefused(acme, "no room for a rule on a network of size /32 with any protocol");
+        assertThat(warnings()).doesNotContain(RESTART);
+        assertRefused(acme, "adds these kinds: /32 with any protocol. Remove 1 of them");
+        assertThat(backend.preview(acme.id, acme.configuration()).getFirst().text())
+                .doesNotContain("of its own");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private final Runnable leave;
         private volatile boolean isAnother;
         private boolean isTrusted;
-        
+
         /** The target whose person has trusted it, until it shows an object of its own. */
         private volatile @Nullable TargetId trustedFor;
 
@@ -347,7 +347,8 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         Known known = systems.get(system);
         if (known != null
                 && target.equals(known.trustedFor)
-                && !evidence.shown(target, system, evidence.own(system).toList()).isEmpty()) {
+                && !evidence.shown(target, system, evidence.own(system).toList())
+                        .isEmpty()) {
             synchronized (known) {
                 strays.claim(target, system, evidence);
                 known.trustedFor = null;

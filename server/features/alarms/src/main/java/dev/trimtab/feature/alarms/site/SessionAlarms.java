@@ -1,6 +1,8 @@
 package dev.trimtab.feature.alarms.site;
 
+import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.feed.TargetChanges.Aspect;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -10,9 +12,15 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.feature.alarms.source.TargetFindings;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,8 +29,8 @@ import java.util.stream.Stream;
 public final class SessionAlarms implements AlarmSource {
     private static final AlarmType NOT_ENDED = new AlarmType(
             "session-not-ended",
-            "With SD-Core, set amf-endpoint at the site's 5G core: Trimtab then ends the sessions of suspended cards."
-                    + " If a card is deleted, add it again as suspended; the history has its IMSI."
+            "With SD-Core, set amf-endpoint at the site's 5G core to that core's AMF: Trimtab then ends the sessions of suspended cards."
+                    + " If a card is deleted, add it again as suspended; the site lists its IMSI among the unknown subscribers."
                     + " Otherwise end the session at the core or at the base station."
                     + " If the site is deleted, Trimtab no longer asks its core, so close this alarm then.");
     static final AlarmType NOT_KNOWN = new AlarmType(
@@ -36,6 +44,9 @@ public final class SessionAlarms implements AlarmSource {
 
     private final Targets targets;
     private final TargetFindings found;
+
+    /** For each site with sessions that its deletion would not end, the alarms that it then leaves behind. */
+    private final Map<TargetId, Map<Path, List<Finding>>> ifDeleted = new HashMap<>();
 
     public SessionAlarms(Targets targets) {
         this.targets = targets;
@@ -54,8 +65,22 @@ public final class SessionAlarms implements AlarmSource {
 
     @Override
     public void check(Findings findings) {
-        found.check("", (view, own) -> Site.of(view).forEach(site -> check(site, own)), findings);
+        found.check("", this::check, findings);
         findings.keep(id -> id.type().equals(NOT_ENDED.name()) && isSiteDeleted(id));
+        ifDeleted.keySet().removeIf(target -> targets.backends(target).isEmpty());
+    }
+
+    private void check(TargetView view, Findings findings) {
+        TargetId target = view.snapshot().target();
+        Map<Path, List<Finding>> gone = Objects.requireNonNullElseGet(ifDeleted.remove(target), HashMap::new);
+        if (targets.backends(target).isEmpty()) {
+            return;
+        }
+        for (Site site : Site.of(view)) {
+            gone.remove(site.path());
+            check(site, findings);
+        }
+        gone.values().forEach(left -> left.forEach(findings::raise));
     }
 
     /** Deleting a site ends no session, and nobody reports the end of one afterwards. */
@@ -67,11 +92,9 @@ public final class SessionAlarms implements AlarmSource {
     }
 
     private void check(Site site, Findings findings) {
-        if (targets.backends(site.target()).isEmpty()) {
-            return;
-        }
         DataNode cores = site.config().at("connectivity-service");
-        Duration delay = cores.at("core-5g", "amf-endpoint").exists() ? ENDING : Duration.ZERO;
+        boolean hasAmf = cores.at("core-5g", "amf-endpoint").exists();
+        Duration delay = hasAmf ? ENDING : Duration.ZERO;
         Set<String> unknown = new HashSet<>();
         Set<String> lasting = new HashSet<>();
         site.config().entries("sim-card").stream()
@@ -83,7 +106,9 @@ public final class SessionAlarms implements AlarmSource {
                 lasting.add(card.text("sim-id"));
             }
         }
-        lasting.addAll(attached(site, unknown));
+        if (!unknown.isEmpty()) { // an adapter that does not have a suspension yet reports nothing of the card
+            attached(site).filter(unknown::contains).forEach(lasting::add);
+        }
         unknown.removeAll(lasting);
 
         for (String id : lasting) {
@@ -92,7 +117,9 @@ public final class SessionAlarms implements AlarmSource {
                             NOT_ENDED.at(site.entry("sim-card", id)),
                             Severity.MAJOR,
                             "The SIM card " + id + " at " + site.name() + " " + loss(card)
-                                    + ", but its device is still on the network")
+                                    + ", but its device is still on the network"
+                                    + (hasAmf ? ". The AMF at amf-endpoint has not ended its session" : ""))
+                    .mendedAt(page(site.target(), site.path().child("connectivity-service")))
                     .after(delay));
         }
         long deleted = site.state().at("sessions").number("without-card");
@@ -103,6 +130,9 @@ public final class SessionAlarms implements AlarmSource {
                             "Devices with deleted SIM cards are still on the network at " + site.name() + ": "
                                     + deleted)
                     .after(delay));
+        }
+        if (!hasAmf) {
+            noteDeletion(site, lasting, deleted > 0);
         }
         boolean hasCore = Stream.of("core-4g", "core-5g")
                 .anyMatch(core -> cores.at(core, "endpoint").exists());
@@ -126,16 +156,40 @@ public final class SessionAlarms implements AlarmSource {
         }
     }
 
-    /** Those of some cards whose devices are attached. An adapter that does not have a suspension yet reports nothing of the card. */
-    private static List<String> attached(Site site, Set<String> cards) {
-        return (cards.isEmpty() ? Stream.<DataNode>empty() : site.state().entries("device").stream())
+    private void noteDeletion(Site site, Set<String> lasting, boolean hasOthers) {
+        String page = page(site.target(), Path.ROOT);
+        List<Finding> left = new ArrayList<>();
+        lasting.forEach(id -> left.add(new Finding(
+                        NOT_ENDED.at(site.entry("sim-card", id)),
+                        Severity.MAJOR,
+                        "The SIM card " + id + " was deleted with " + site.name()
+                                + ", but its device may still be on the network")
+                .mendedAt(page)));
+        if (hasOthers || attached(site).anyMatch(card -> !lasting.contains(card))) {
+            left.add(new Finding(
+                            NOT_ENDED.at(site.resource()),
+                            Severity.MAJOR,
+                            "Devices were attached when " + site.name()
+                                    + " was deleted, and may still be on the network")
+                    .mendedAt(page));
+        }
+        if (!left.isEmpty()) {
+            ifDeleted.computeIfAbsent(site.target(), _ -> new HashMap<>()).put(site.path(), left);
+        }
+    }
+
+    private static String page(TargetId target, Path path) {
+        return "/targets/" + target + "?path=" + Urls.encode(path.toString());
+    }
+
+    /** The cards of the attached devices. */
+    private static Stream<String> attached(Site site) {
+        return site.state().entries("device").stream()
                 .filter(device ->
                         Set.of("Yes", "Idle").contains(device.at("state").text("connected")))
                 .map(device -> site.config()
                         .entry("device", "device-id", device.text("device-id"))
-                        .text("sim-card"))
-                .filter(cards::contains)
-                .toList();
+                        .text("sim-card"));
     }
 
     private static boolean isWithdrawn(DataNode card) {
