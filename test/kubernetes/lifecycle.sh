@@ -53,7 +53,7 @@ went_back() {
 }
 
 releases() {
-    local name names=(image crash memory quota quota-set large stuck) remedy='kubectl -n stuck delete pod web-0'
+    local name names=(image crash unprobed memory quota quota-set large stuck) remedy='kubectl -n stuck delete pod web-0'
     add_cluster "$home/test/kubernetes/web"
     step 'releases that work'
     for name in quota quota-set; do
@@ -62,6 +62,7 @@ releases() {
     done
     deploy image Deployment 'image: localhost:5000/busybox:missing'
     deploy crash Deployment 'script: exit 3'
+    deploy unprobed Deployment '{probe: false, script: busybox sleep 5; exit 9}'
     deploy memory Deployment 'script: exec busybox tail /dev/zero'
     deploy quota Deployment 'memory: 200Mi'
     deploy quota-set StatefulSet 'memory: 200Mi'
@@ -77,6 +78,7 @@ releases() {
     done
     went_back image 'cannot pull the image localhost:5000/busybox:missing'
     went_back crash 'ended with exit code 3'
+    went_back unprobed 'ended with exit code 9'
     went_back memory 'has too little memory' 32Mi
     went_back quota 'exceeded quota: small'
     went_back quota-set 'exceeded quota: small'
@@ -86,6 +88,7 @@ releases() {
     await failed status stuck
     rollout stuck '' | field message
     expect "$(await rollout-stalled api /api/v1/alarms)" 'worked before, and not after the rollback' "$remedy"
+    expect "$(trimtab rollouts abort stuck --reason tired 2>&1 || true)" 'abort it with --keep'
     $remedy
     rollout stuck /resume --request POST >/dev/null
     went_back stuck 'cannot pull the image'

@@ -2,3 +2,4 @@ kind: Deployment
 image: localhost:5000/busybox:1
 script: exec busybox httpd -f -p 8080
 memory: 32Mi
+probe: true

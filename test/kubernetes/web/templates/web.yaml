@@ -16,6 +16,8 @@ spec:
           command: [sh, -c, {{ quote .Values.script }}]
           resources:
             limits: {memory: {{ .Values.memory }}}
+          {{- if .Values.probe }}
           readinessProbe:
             tcpSocket: {port: 8080}
             periodSeconds: 2
+          {{- end }}

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -62,10 +63,23 @@ record HelmWorkloads(KubeClient client, ObjectNode secret, HelmRevision revision
                 .thenComparing(Judged::fault, Comparator.nullsFirst(PodFault.WORST_LAST));
     }
 
-    /** Pods are read only for a workload that is not healthy. */
     private Judged judge(Workload workload, String version) throws BackendException {
         ObjectNode live = workload.read(client).orElse(null);
         ReleaseStatus status = workload.status(live, HelmSecrets.label(secret, workload.rewriteLabel()), version);
+        if (live != null && status.health() == Health.READY) {
+            return new WorkloadPods(client, workload, live)
+                    .hiddenFault(Instant.now())
+                    .map(fault -> new Judged(
+                            new ReleaseStatus(
+                                            fault.cause() == PodFault.Cause.STARTING
+                                                    ? Health.PROGRESSING
+                                                    : Health.UNHEALTHY,
+                                            version,
+                                            workload.kind().kind() + " " + workload.name() + ": " + fault.text())
+                                    .withReplicas(status.replicas()),
+                            fault))
+                    .orElse(new Judged(status, null));
+        }
         PodFault fault = live == null || status.health() != Health.UNHEALTHY
                 ? null
                 : new WorkloadPods(client, workload, live).worstFault().orElse(null);

@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +18,9 @@ record PodFault(Cause cause, String text) {
     private static final Set<String> PULL_ERRORS =
             Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
     private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing", "CrashLoopBackOff");
+
+    private static final Duration RUNS_AFTER_START = Duration.ofSeconds(10);
+    private static final Duration RUNS_AFTER_CRASH = Duration.ofMinutes(1);
 
     /** From the one that says least to the one that says most. */
     enum Cause {
@@ -52,8 +57,43 @@ record PodFault(Cause cause, String text) {
             fault = new PodFault(
                     Cause.NO_NODE, "fits on no node: " + why.replaceFirst("(?s)(?<=\\.) .*preemption:.*", ""));
         }
-        return Optional.of(
-                new PodFault(fault.cause, "pod " + pod.at("/metadata/name").asText() + " " + fault.text));
+        return Optional.of(fault.named(pod));
+    }
+
+    /**
+     * For a pod that is ready without a readiness probe, as it is between any two crashes. Empty once its containers have kept running.
+     *
+     * @param now may differ from the node's clock
+     */
+    static Optional<PodFault> ofUnprobed(JsonNode pod, Instant now) {
+        if (pod.path("metadata").has("deletionTimestamp")) {
+            return Optional.empty();
+        }
+        return pod.at("/status/containerStatuses")
+                .valueStream()
+                .filter(container -> isYoung(container, now))
+                .map(container -> hasCrashed(container)
+                        ? ofContainer(container, pod.path("spec"))
+                        : new PodFault(Cause.STARTING, "has only just started, and has no readiness probe"))
+                .max(WORST_LAST)
+                .map(fault -> fault.named(pod));
+    }
+
+    private static boolean isYoung(JsonNode container, Instant now) {
+        JsonNode started = container.at("/state/running/startedAt");
+        return started.isTextual()
+                && Duration.between(Instant.parse(started.asText()), now)
+                                .abs()
+                                .compareTo(hasCrashed(container) ? RUNS_AFTER_CRASH : RUNS_AFTER_START)
+                        < 0;
+    }
+
+    private static boolean hasCrashed(JsonNode container) {
+        return container.path("lastState").has("terminated");
+    }
+
+    private PodFault named(JsonNode pod) {
+        return new PodFault(cause, "pod " + pod.at("/metadata/name").asText() + " " + text);
     }
 
     private static PodFault ofContainer(JsonNode container, JsonNode spec) {

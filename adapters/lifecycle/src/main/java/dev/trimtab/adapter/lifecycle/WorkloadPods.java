@@ -7,6 +7,7 @@ import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.adapter.lifecycle.PodFault.Cause;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads why a workload is not healthy.
+ * Reads why a workload is not healthy, or only seems so.
  *
  * @param live the workload as the cluster has it
  */
@@ -32,6 +33,21 @@ record WorkloadPods(KubeClient client, Workload workload, JsonNode live) {
                     .max(PodFault.WORST_LAST);
         } catch (BackendRefusedException e) {
             return Optional.of(new PodFault(Cause.UNREADABLE, "the reason cannot be read: " + e.reason()));
+        }
+    }
+
+    /** Of a workload whose pods Kubernetes calls ready. It reads them only if a container has no readiness probe. */
+    Optional<PodFault> hiddenFault(Instant now) throws BackendException {
+        if (live.at("/spec/template/spec/containers").valueStream().allMatch(one -> one.has("readinessProbe"))) {
+            return Optional.empty();
+        }
+        try {
+
+            return pods().stream()
+                    .flatMap(pod -> PodFault.ofUnprobed(pod, now).stream())
+                    .max(PodFault.WORST_LAST);
+        } catch (BackendRefusedException _) {
+            return Optional.empty();
         }
     }
 

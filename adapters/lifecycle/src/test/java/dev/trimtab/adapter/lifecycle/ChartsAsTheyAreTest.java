@@ -25,6 +25,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -249,6 +250,26 @@ final class ChartsAsTheyAreTest {
 
         soon().untilAsserted(() ->
                 assertThat(fault(deployment)).startsWith("pod app-").endsWith(reason));
+    }
+
+    @Test
+    void podWithoutAProbeIsBelievedOnlyAfterItHasKeptRunning() throws Exception {
+        kubernetes.breakImage("restarted", PodFailure.RESTARTED);
+        ObjectNode manifest = workload("Deployment", "restarted", "restarted");
+        ObjectNode live = awaitHealth(manifest, Health.READY);
+        var pods =
+                new WorkloadPods(kubernetes.client(), Workload.of(manifest, "").orElseThrow(), live);
+        Instant started = Instant.parse("2027-01-01T12:00:00Z");
+
+        assertThat(pods.hiddenFault(started.plusSeconds(59)).orElseThrow().text())
+                .endsWith("exit code 9");
+        assertThat(pods.hiddenFault(started.plusSeconds(60))).isEmpty();
+        assertThat(pods.hiddenFault(started.minusSeconds(3600)))
+                .as("the node's clock is ahead")
+                .isEmpty();
+
+        live.withObject("/spec/template/spec/containers/0/readinessProbe");
+        assertThat(pods.hiddenFault(started)).isEmpty();
     }
 
     @ParameterizedTest

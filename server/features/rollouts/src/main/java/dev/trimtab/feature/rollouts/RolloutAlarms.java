@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 
 /** Rollouts that do not get on by themselves, or that have gone back. */
 record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) implements AlarmSource {
-    private static final AlarmType STALLED =
-            new AlarmType("rollout-stalled", "Mend what it waits for and resume it, or abort it.");
+    private static final AlarmType STALLED = new AlarmType(
+            "rollout-stalled",
+            "Mend what it waits for and resume it, or abort it. One that is going back already needs abort --keep.");
     private static final AlarmType WENT_BACK = new AlarmType(
             "rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
 

@@ -251,6 +251,13 @@ public final class Rollouts {
     public Progress abort(Principal principal, String id, boolean goBack, String reason) {
         Progress progress = require(principal, id);
         boolean isFinished = progress.isFinished();
+        if (goBack
+                && !isFinished
+                && progress.instance().ended() == null
+                && progress.instance().state().undoing()) {
+            throw Planner.refusal("the rollout is being undone already. Mend what it waits for and resume it,"
+                    + " or abort it with --keep to leave the rest as it is");
+        }
         if (!goBack
                 && progress.rollout()
                         .flatMap(rollout ->
