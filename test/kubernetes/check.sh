@@ -24,7 +24,7 @@ def blob(entry): return sys.argv[1] + "/blobs/" + entry["digest"].replace(":", "
 print(blob(json.load(open(blob(json.load(open(sys.argv[1] + "/index.json"))["manifests"][0])))["layers"][0]))' "$earlier/image")
     tar -C "$earlier/system" --warning=no-unknown-keyword -xf "$layer"
     cp -RL "$installed/deploy/chart" "$earlier/chart"
-    "${JAVA_HOME:+$JAVA_HOME/bin/}java" -jar "$home/distribution/packager/target/trimtab-packager.jar" image \
+    "$home"/target/distribution/trimtab-*/runtime/bin/java -jar "$home/distribution/packager/target/trimtab-packager.jar" image \
         "$(sed -n 's/^appVersion: //p' "$earlier/chart/Chart.yaml")" "$installed" "$earlier/system" "$earlier/image.tar"
     rm -rf "${earlier:?}"/{source,image,system,layers,bin,lib}
 }
