@@ -62,7 +62,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private volatile boolean isAnother;
         private boolean isTrusted;
 
-        /** The target whose person has trusted it, until it shows an object of its own. */
+        /** The target for which a person has trusted it, while strays are left to claim. */
         private volatile @Nullable TargetId trustedFor;
 
         private volatile Instant searchAt = Instant.MIN;
