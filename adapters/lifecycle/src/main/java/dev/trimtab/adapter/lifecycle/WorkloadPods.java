@@ -42,7 +42,6 @@ record WorkloadPods(KubeClient client, Workload workload, JsonNode live) {
             return Optional.empty();
         }
         try {
-
             return pods().stream()
                     .flatMap(pod -> PodFault.ofUnprobed(pod, now).stream())
                     .max(PodFault.WORST_LAST);

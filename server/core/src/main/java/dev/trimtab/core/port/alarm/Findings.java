@@ -19,6 +19,11 @@ public interface Findings {
     /** The same for a state that should be known again in a moment. After a minute the alarms clear. */
     void keepBriefly(Predicate<AlarmId> unknown);
 
+    /** The same for a state that can never be read again. An alarm clears when an operator closes it. */
+    default void keepUntilClosed(Predicate<AlarmId> unknown) {
+        keep(unknown);
+    }
+
     /** Whether the alarm is raised now; for hysteresis. */
     boolean isRaised(AlarmId id);
 }

@@ -20,6 +20,7 @@ final class Check extends KeptAlarms {
     private final Map<TargetId, Integer> counts = new HashMap<>();
 
     private final List<Causes.Link> links = new ArrayList<>();
+    private final List<Predicate<AlarmId>> keptUntilClosed = new ArrayList<>();
     private final Predicate<AlarmId> isRaised;
     private boolean hasOverflowed;
 
@@ -42,6 +43,16 @@ final class Check extends KeptAlarms {
     @Override
     public void explain(AlarmId cause, AlarmId effects) {
         links.add(new Causes.Link(cause, effects));
+    }
+
+    @Override
+    public void keepUntilClosed(Predicate<AlarmId> unknown) {
+        keptUntilClosed.add(unknown);
+    }
+
+    boolean keeps(Alarm alarm) {
+        return keeps(alarm.id())
+                || (!alarm.isClosed() && keptUntilClosed.stream().anyMatch(unknown -> unknown.test(alarm.id())));
     }
 
     List<Causes.Link> links() {

@@ -43,7 +43,7 @@ final class Debounce {
         for (Alarm alarm : own.values()) {
             if (alarm.isRaised()
                     && !check.found().containsKey(alarm.id())
-                    && (isGone.test(alarm.id().target()) || clears(alarm.id(), check, now))) {
+                    && (isGone.test(alarm.id().target()) || clears(alarm, check, now))) {
                 absentSince.remove(alarm.id());
                 changes.add(alarm.clearedAt(now));
             }
@@ -85,8 +85,9 @@ final class Debounce {
                 : Optional.of(present.as(finding, now));
     }
 
-    private boolean clears(AlarmId id, Check check, Instant now) {
-        if (check.keeps(id)) {
+    private boolean clears(Alarm alarm, Check check, Instant now) {
+        AlarmId id = alarm.id();
+        if (check.keeps(alarm)) {
             absentSince.remove(id);
             return false;
         }

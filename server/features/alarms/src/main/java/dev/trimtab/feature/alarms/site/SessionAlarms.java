@@ -65,22 +65,23 @@ public final class SessionAlarms implements AlarmSource {
 
     @Override
     public void check(Findings findings) {
-        found.check("", this::check, findings);
-        findings.keep(id -> id.type().equals(NOT_ENDED.name()) && isSiteDeleted(id));
+        found.check("", (view, own) -> check(view, own).forEach(findings::raise), findings);
+        findings.keepUntilClosed(id -> id.type().equals(NOT_ENDED.name()) && isSiteDeleted(id));
         ifDeleted.keySet().removeIf(target -> targets.backends(target).isEmpty());
     }
 
-    private void check(TargetView view, Findings findings) {
+    /** Returns what the sites leave behind that were deleted since the last check. That is raised once, and then kept. */
+    private List<Finding> check(TargetView view, Findings findings) {
         TargetId target = view.snapshot().target();
         Map<Path, List<Finding>> gone = Objects.requireNonNullElseGet(ifDeleted.remove(target), HashMap::new);
         if (targets.backends(target).isEmpty()) {
-            return;
+            return List.of();
         }
         for (Site site : Site.of(view)) {
             gone.remove(site.path());
             check(site, findings);
         }
-        gone.values().forEach(left -> left.forEach(findings::raise));
+        return gone.values().stream().flatMap(List::stream).toList();
     }
 
     /** Deleting a site ends no session, and nobody reports the end of one afterwards. */
