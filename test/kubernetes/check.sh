@@ -11,7 +11,8 @@ earlier=$home/target/earlier-release
 
 # Gives the earlier installation the system layer of today's image.
 make_earlier_image() {
-    local installed=${TRIMTAB_EARLIER:-$earlier/lib/trimtab} layer
+    local installed=${TRIMTAB_EARLIER:-$earlier/lib/trimtab} layer java
+    java=$(echo "$home"/target/distribution/trimtab-*/runtime/bin/java)
     rm -rf "$earlier"
     mkdir -p "$earlier"/{source,image,system}
     if [ -z "${TRIMTAB_EARLIER:-}" ]; then
@@ -24,7 +25,7 @@ def blob(entry): return sys.argv[1] + "/blobs/" + entry["digest"].replace(":", "
 print(blob(json.load(open(blob(json.load(open(sys.argv[1] + "/index.json"))["manifests"][0])))["layers"][0]))' "$earlier/image")
     tar -C "$earlier/system" --warning=no-unknown-keyword -xf "$layer"
     cp -RL "$installed/deploy/chart" "$earlier/chart"
-    "$home"/target/distribution/trimtab-*/runtime/bin/java -jar "$home/distribution/packager/target/trimtab-packager.jar" image \
+    "$java" -jar "$home/distribution/packager/target/trimtab-packager.jar" image \
         "$(sed -n 's/^appVersion: //p' "$earlier/chart/Chart.yaml")" "$installed" "$earlier/system" "$earlier/image.tar"
     rm -rf "${earlier:?}"/{source,image,system,layers,bin,lib}
 }
