@@ -105,7 +105,11 @@ export class ChecklistCard {
   private readonly shown = latest(this.state, this.path);
   private readonly refusal = resource({
     params: this.target,
-    loader: ({ params, abortSignal }) => this.targets.get(params, abortSignal).then(({ state }) => state?.sync === 'refused', () => false),
+    loader: ({ params, abortSignal }) =>
+      this.targets.get(params, abortSignal).then(
+        ({ state }) => state?.sync === 'refused',
+        () => false,
+      ),
   });
   protected readonly isRefused = latest(this.refusal, this.target);
 
