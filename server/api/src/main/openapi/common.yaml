@@ -116,9 +116,12 @@ components:
       properties:
         operation:
           type: string
-          enum: [create, update, replace, delete, allocate]
-          description: Create fails if the node exists. Update merges the value. Replace replaces the node with the value. Allocate gives a leaf the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
+          enum: [create, update, replace, delete, allocate, add, remove, move]
+          description: Create fails if the node exists. Update merges the value. Replace replaces the node with the value. Allocate gives a leaf the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`. Add and remove take one value of a leaf-list or an array of them, and leave its other values, also those that only a device has. Move gives an entry the position of `insert`.
         target: {type: string, description: Needed unless there is a selector.}
         selector: {type: string, maxLength: 4096, description: 'Only in a transaction, in place of `target`: each target that this label selector matches.'}
         path: {type: string, description: 'With keys, such as /site[site-id=berlin]. In a transaction, the key * is each entry that exists before it.'}
         value: {$ref: '#/components/schemas/Value'}
+        insert: {type: string, enum: [first, last, before, after], description: 'The position of the entry in a list that the user orders (RFC 8040), for create, update, replace and move.'}
+        point: {type: string, description: 'For before and after: the other entry, by its path or by the value of its only key.'}
+        import: {type: boolean, description: 'First imports the entries that the operation refers to and only the device has, in a transaction of their own. Add, remove and insert always do that in a transaction, and need this in a change set.'}

@@ -507,7 +507,7 @@ components:
       required: [number, operation, target, path]
       properties:
         number: {type: integer, description: Does not change when other operations are removed.}
-        operation: {type: string, enum: [create, update, replace, delete, allocate]}
+        operation: {type: string, enum: [create, update, replace, delete, allocate, add, remove, move]}
         target: {type: string}
         path: {type: string}
         value: {$ref: '#/components/schemas/Value'}

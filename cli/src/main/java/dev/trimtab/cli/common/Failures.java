@@ -129,8 +129,10 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         if (problem.violations().size() > shown) {
             lines.add("  and " + (problem.violations().size() - shown) + " more; -o json lists all");
         }
-        if (problem.document().path("faults").size() > 1) {
-            problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
+        if (problem.document().has("importable") && !problem.violations().isEmpty()) {
+            lines.add(Plain.safe(problem.detail()));
+        }
+        if (problem.document().path("faults").size() > 1) { problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
         }
         JsonNode targets = problem.document().path("targets");
         if (!problem.refusals().isEmpty() && targets.size() > 1) {

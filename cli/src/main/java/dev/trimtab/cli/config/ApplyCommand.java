@@ -1,5 +1,6 @@
 package dev.trimtab.cli.config;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
@@ -28,8 +29,10 @@ import picocli.CommandLine.Option;
             "",
             "  target: acme                                   # or many, such as 'selector: region=north'",
             "  path: /traffic-class[traffic-class-id=gold]    # all of the target when left out",
-            "  operation: update                              # or create, replace, delete, allocate; update when left out",
+            "  operation: update                              # or create, replace, delete, add, remove, move, allocate",
             "  value: {qci: 4, arp: 2}",
+            "  insert: before                                 # in an ordered list: first, last, before or after",
+            "  point: silver                                  # the other entry, for before and after",
             "",
             "A document can also be a list of operations, or the body of POST /api/v1/transactions:",
             "an object with 'operations', 'revisions' and 'comment'.",
@@ -76,6 +79,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private final PlannedChange change;
 
     private final RolloutOption rollout = new RolloutOption();
+ private final ImportOption imports = new ImportOption();
 
     public ApplyCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -109,7 +113,8 @@ public final class ApplyCommand implements Callable<Integer> {
                 .distinct()
                 .forEach(terminal::warn);
         try (ApiClient api = server.connect()) {
-            return rollout.make(api, change, transaction.body(api));
+            ObjectNode body = transaction.body(api);
+ return imports.offering(change, isImporting -> rollout.make(api, change, isImporting ? ImportOption.in(body) : body));
         }
     }
 

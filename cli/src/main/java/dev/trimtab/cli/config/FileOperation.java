@@ -6,11 +6,14 @@ import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
+import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the name of the file that it is from
  * @param target empty if it has a selector
- * @param kind create, update, replace, delete or allocate; the server refuses any other
+ * @param kind create, update, replace, delete, add, remove, move or allocate; the server refuses any other
+ * @param options its members {@code insert}, {@code point} and {@code import}
  */
 record FileOperation(
         String file,
         String kind,
         String target,
         String selector,
-        ConfigPath path,
-        @Nullable Node value) {
-    private static final List<String> MEMBERS = List.of("operation", "target", "selector", "path", "value");
+        ConfigPath path, @Nullable Node value, ObjectNode options) {
+    private static final List<String> MEMBERS = List.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
 
     /**
      * Reads an operation. What is left out has its default; what is there but blank is refused.
@@ -51,13 +54,13 @@ record FileOperation(
                     value.line(),
                     "the value is blank; write \"\" for an empty text, or 'operation: delete' without it");
         }
-        return new FileOperation(
-                file,
-                text(object, "operation", "update"),
+        ObjectNode options = Json.object();
+        Stream.of("insert", "point").filter(object.members()::containsKey).forEach(name -> options.put(name, text(object, name, "")));
+        Optional.ofNullable(object.members().get("import")).ifPresent(flag -> options.set("import", flag.json()));
+        return new FileOperation( file, text(object, "operation", value == null && options.has("insert") ? "move" : "update"),
                 text(object, "target", ""),
                 text(object, "selector", ""),
-                path(object),
-                value);
+                path(object), value, options);
     }
 
     private static ConfigPath path(Node.Mapping object) {
@@ -87,9 +90,7 @@ record FileOperation(
 
     /** As {@code POST /api/v1/transactions} takes it. */
     ObjectNode json(ModelNode root) {
-        ObjectNode json = new OperationDto(
-                        kind, target.isEmpty() ? null : target, selector.isEmpty() ? null : selector, path.text(), null)
-                .toJson();
+        ObjectNode json = new OperationDto(kind, path.text()).withTarget(target.isEmpty() ? null : target).withSelector(selector.isEmpty() ? null : selector).toJson().setAll(options);
         Node given = value;
         if (given != null && kind.equals("allocate")) {
             json.set("value", given.json()); // options, which are no value of the model

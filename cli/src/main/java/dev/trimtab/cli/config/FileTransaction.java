@@ -60,7 +60,7 @@ final class FileTransaction {
                 throw new DocumentException(part.line(), "a configuration is an object, such as 'name: value'");
             }
             operations.add(
-                    new FileOperation(file, replace ? "replace" : "update", target, selector, ConfigPath.ROOT, part));
+                    new FileOperation(file, replace ? "replace" : "update", target, selector, ConfigPath.ROOT, part, Json.object()));
         } else if (part instanceof Node.Mapping object
                 && object.members().get("operations") instanceof Node.Sequence list) {
             list.items().forEach(item -> operations.add(FileOperation.of(file, item)));

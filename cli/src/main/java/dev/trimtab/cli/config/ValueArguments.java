@@ -1,6 +1,8 @@
 package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
@@ -21,6 +23,8 @@ import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,16 +52,20 @@ final class ValueArguments extends Arguments {
     private final Supplier<Boolean> replace =
             flag("--replace", "replaces the node with the value; by default, the value is merged into the node");
 
+    private final Supplier<List<String>> added = repeatedOption("--add VALUE", "adds a value to a leaf-list, in place of VALUE; its other values stay, also those that only the device has");
+
+    private final Supplier<List<String>> removed = repeatedOption("--remove VALUE", "removes a value from a leaf-list in the same way");
+
+    private final Supplier<String> insert = option("--insert WHERE", "puts the entry first, last, before or after another in an ordered list; without a value, it only moves the entry");
+
+    private final Supplier<String> point = option("--point ENTRY", "with --insert before or after: the other entry, by its key or its path");
+
     ValueArguments(Terminal terminal) {
         this.terminal = terminal;
     }
 
     /** @throws WrongInputException when there is not exactly one value, or it cannot be read */
-    private Node value() throws IOException {
-        if (Stream.of(value.get(), file.get(), textFile.get())
-                        .filter(Optional::isPresent)
-                        .count()
-                != 1) {
+    private Node value() throws IOException { if (valuesGiven() != 1) {
             throw new WrongInputException(
                     textFile.get().isEmpty()
                             ? "give one of VALUE and --file"
@@ -71,27 +79,66 @@ final class ValueArguments extends Arguments {
                 : terminal.file(file.get().orElseThrow()).document();
     }
 
+    private long valuesGiven() {
+        return Stream.of(value.get(), file.get(), textFile.get()).filter(Optional::isPresent).count();
+    }
+
+    /** The operations of {@code --remove} and {@code --add}. Each value is one text, whatever it begins with. */
+    private OperationDto[] valueEdits(ModelNode at) {
+        if (valuesGiven() > 0 || replace.get() || isPlaced()) {
+            throw new WrongInputException("--add and --remove cannot be used with VALUE, a file, --replace or --insert; repeat the option for each value");
+        }
+        return Stream.of(Map.entry("remove", removed.get()), Map.entry("add", added.get()))
+                .filter(edit -> !edit.getValue().isEmpty())
+                .map(edit -> {
+                    ArrayNode values = JsonNodeFactory.instance.arrayNode();
+                    edit.getValue().forEach(text -> values.add(TypedValues.of(scalar(text), at, Nulls.REFUSE)));
+                    return new OperationDto(edit.getKey(), path.get().text()).withValue(values);
+                })
+                .toArray(OperationDto[]::new);
+    }
+
+    private boolean isPlaced() {
+        return !insert.get().isEmpty() || !point.get().isEmpty();
+    }
+
+    private OperationDto placed(String operation) {
+        return new OperationDto(operation, path.get().text())
+                .withInsert(insert.get().isEmpty() ? null : insert.get())
+                .withPoint(point.get().isEmpty() ? null : point.get());
+    }
+
+    private static Node scalar(String text) {
+        return new Node.Scalar(1, text, !Json.value(text).isTextual());
+    }
+
     private static Node parse(String text) {
         return DocumentReader.beginsAsJson(text)
                 ? InputFile.naming("VALUE", () -> DocumentReader.DEFAULT.json(text))
-                : new Node.Scalar(1, text, !Json.value(text).isTextual());
-    }
+                : scalar(text); }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
-    Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets) throws IOException {
-        boolean isMany = targets.isSelector() || path.get().hasWildcard();
+    Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets, boolean isImporting) throws IOException {
+        boolean editsValues = !added.get().isEmpty() || !removed.get().isEmpty();
+        boolean isTransaction = isImporting || editsValues || isPlaced() || targets.isSelector() || path.get().hasWildcard();
         String target = targets.name();
         String selector = targets.selector().text();
         ModelNode at = ModelNode.root(() -> selector == null ? Schemas.of(api, target) : Schemas.ofFirst(api, selector))
-                .at(replace.get() || isMany ? path.get().requireNotBlank() : path.get());
+                .at(replace.get() || isTransaction ? path.get().requireNotBlank() : path.get());
+        if (editsValues) {
+            return WriteCommands.transaction(targets, valueEdits(at));
+        }
+        if (isPlaced() && valuesGiven() == 0) {
+            return WriteCommands.transaction(targets, placed("move"));
+        }
         Node given = value();
-        Nulls nulls = replace.get() ? Nulls.DROP : isMany ? Nulls.REFUSE : Nulls.KEEP;
+        Nulls nulls = replace.get() ? Nulls.DROP : isTransaction ? Nulls.REFUSE : Nulls.KEEP;
         JsonNode body = InputFile.naming("VALUE", () -> TypedValues.of(given, at, nulls));
         boolean merged = !replace.get() && (body.isObject() || hasObjects(body));
-        if (isMany) {
+        if (isTransaction) {
             return WriteCommands.transaction(
                     targets,
-                    new OperationDto(merged ? "update" : "replace", path.get().text()).withValue(body));
+                    placed(merged ? "update" : "replace").withValue(body));
         }
         return merged
                 ? Call.at(TargetsApi.UPDATE_DATA, target, path.get())

@@ -7,6 +7,8 @@ import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.RolloutOption;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
@@ -14,8 +16,10 @@ import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionRequestDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** {@code set}, {@code delete}, {@code diff} and {@code allocate}. */
 public final class WriteCommands {
@@ -26,20 +30,20 @@ public final class WriteCommands {
                 "Writes a value.",
                 "Example: trimtab set --target acme '/traffic-class[traffic-class-id=gold]' '{\"qci\": 4, \"arp\": 2}'",
                 "Many:    trimtab set -l region=north '/interfaces/interface[name=*]/config/mtu' 9000",
+                "One value of a leaf-list: trimtab set -l role=leaf '/interfaces/interface[name=eth1]/vlans' --add 30",
+                "A position: trimtab set -t leaf-1 '/acl/rule[name=dns]' '{\"action\": \"permit\"}' --insert before --point deny-all",
                 "Put -- before a VALUE that begins with a hyphen. A JSON member that is null is deleted.",
                 "'trimtab diff' previews a set, as --dry-run does.");
         var targets = set.targets();
         var value = set.options(new ValueArguments(set.terminal()));
-        changes(set, api -> value.request(api, targets));
+        changes(set, (api, isImporting) -> value.request(api, targets, isImporting));
     }
 
     public static void delete(Declaration delete) {
         delete.describe("Deletes a value and everything below it.");
         var targets = delete.targets();
         var path = delete.argument("PATH", "such as /site[site-id=a]/slice[slice-id=b]", ConfigPath.class);
-        changes(
-                delete,
-                _ -> targets.isSelector() || path.get().hasWildcard()
+        changes( delete, (_, isImporting) -> isImporting || targets.isSelector() || path.get().hasWildcard()
                         ? transaction(
                                 targets,
                                 new OperationDto(
@@ -50,38 +54,38 @@ public final class WriteCommands {
                                 path.get().requireNotBlank()));
     }
 
-    /** One operation with a selector or wildcards. */
-    static Call<?, ApiChangeDto> transaction(TargetsOption targets, OperationDto operation) {
-        var placed = targets.isSelector()
-                ? operation.withSelector(targets.selector().text())
-                : operation.withTarget(targets.name());
+    /** Some operations for the target, or for the selector. */
+    static Call<?, ApiChangeDto> transaction(TargetsOption targets, OperationDto... operations) {
+        List<OperationDto> placed = Stream.of(operations).map(operation -> targets.isSelector()? operation.withSelector(targets.selector().text()): operation.withTarget(targets.name())).toList();
         return Call.of(TransactionsApi.COMMIT_TRANSACTION)
-                .body(new TransactionRequestDto(List.of(placed)))
+                .body(new TransactionRequestDto(placed))
                 .longerBy(PlannedChange.MANY_TARGETS);
     }
 
-    private static void changes(Declaration command, Declaration.Step<Call<?, ?>> request) {
+    /** Makes the request of a change, which is a transaction if it is to import. */
+    private interface Request {
+        Call<?, ?> get(ApiClient api, boolean isImporting) throws IOException;
+    }
+
+    private static void changes(Declaration command, Request request) {
+        ImportOption imports = command.options(new ImportOption());
         PlannedChange change = command.options(new PlannedChange(command.terminal()));
         RolloutOption rollout = command.options(new RolloutOption());
-        command.runs(api -> {
-            boolean isInWaves = rollout.isGiven(change.options());
-            Call<?, ?> call = request.get(api);
-            boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
+        command.runs(api -> imports.offering(change, isImporting -> { boolean isInWaves = rollout.isGiven(change.options());
+            Call<?, ?> call = request.get(api, isImporting); boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
             if (isInWaves && !isTransaction) {
                 throw new WrongInputException("--rollout is for many targets; choose them with --selector");
             }
-            if (isTransaction
-                    && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
-                return rollout.make(api, change, body(call));
+            ApiRequest sent = isImporting ? call.request().body(ImportOption.in(body(call.request()))) : call.request();
+ if (isTransaction && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
+                return rollout.make(api, change, body(sent));
             }
             return isInWaves
-                    ? RolloutOption.starter().change(api, body(call), rollout.wanted(change.options(), change.output()))
-                    : change.send(api, call.request());
-        });
+                    ? RolloutOption.starter().change(api, body(sent), rollout.wanted(change.options(), change.output()))
+                    : change.send(api, sent); }));
     }
 
-    private static ObjectNode body(Call<?, ?> call) {
-        return (ObjectNode) Objects.requireNonNull(call.request().body());
+    private static ObjectNode body(ApiRequest request) { return (ObjectNode) Objects.requireNonNull(request.body());
     }
 
     public static void diff(Declaration diff) {
@@ -90,7 +94,7 @@ public final class WriteCommands {
                 "To preview a delete, use 'trimtab delete --dry-run'. NO_COLOR=1 turns colours off.");
         var targets = diff.targets();
         var value = diff.options(new ValueArguments(diff.terminal()));
-        diff.prints(api -> value.request(api, targets).query("dry-run", true), diff.printer()::wouldChange);
+        diff.prints(api -> value.request(api, targets, false).query("dry-run", true), diff.printer()::wouldChange);
     }
 
     public static void allocate(Declaration allocate) {
@@ -109,7 +113,7 @@ public final class WriteCommands {
             pool.get().ifPresent(part -> wanted.put("pool", part));
             length.get().ifPresent(bits -> wanted.put("length", bits));
             List<OperationDto> operations = paths.get().stream()
-                    .map(path -> new OperationDto("allocate", target.get(), null, path.text(), wanted))
+                    .map(path -> new OperationDto("allocate", path.text()).withTarget(target.get()).withValue(wanted))
                     .toList();
             return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(operations));
         });

@@ -75,7 +75,7 @@ final class ModelSecrets {
         open.forEach(secretPaths::remove);
         String entry = ModelUpdate.entry(model);
         return Stream.of(
-                new OperationDto("update", "system", null, entry, Json.object().put("default-secrets", !declines)),
+                new OperationDto("update", entry).withTarget("system").withValue(Json.object().put("default-secrets", !declines)),
                 replace(entry + "/secret-path", secretPaths),
                 replace(entry + "/public-path", publicPaths));
     }
@@ -84,8 +84,8 @@ final class ModelSecrets {
         ArrayNode values = Json.object().arrayNode();
         paths.forEach(values::add);
         return paths.isEmpty()
-                ? new OperationDto("delete", "system", null, list, null)
-                : new OperationDto("replace", "system", null, list, values);
+                ? new OperationDto("delete", list).withTarget("system")
+                : new OperationDto("replace", list).withTarget("system").withValue(values);
     }
 
     private static Set<String> paths(ApiClient api, ModelDto model, String setting) {

@@ -27,12 +27,7 @@ final class ModelWaivers {
         var reason = waive.requiredOption("--reason TEXT", "why the rule is wrong");
         waive.changes(api -> {
             ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
-            return commit(new OperationDto(
-                    "update",
-                    "system",
-                    null,
-                    entry(model, rule.get()),
-                    Json.object().put("reason", reason.get().strip())));
+            return commit(new OperationDto("update", entry(model, rule.get())).withTarget("system").withValue(Json.object().put("reason", reason.get().strip())));
         });
     }
 
@@ -52,7 +47,7 @@ final class ModelWaivers {
             if (!others.isEmpty()) {
                 enforce.terminal().warn(Plain.line("other versions keep the waiver: {}", others));
             }
-            return commit(new OperationDto("delete", "system", null, entry(model, rule.get()), null));
+            return commit(new OperationDto("delete", entry(model, rule.get())).withTarget("system"));
         });
     }
 

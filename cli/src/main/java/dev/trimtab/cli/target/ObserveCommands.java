@@ -49,7 +49,7 @@ final class ObserveCommands {
     private static OperationDto operation(String target, boolean observes) {
         String leaf = "/system/targets/target[name=" + target + "]/connection/observe-only";
         return observes
-                ? new OperationDto("update", "system", null, leaf, BooleanNode.TRUE)
-                : new OperationDto("delete", "system", null, leaf, null);
+                ? new OperationDto("update", leaf).withTarget("system").withValue(BooleanNode.TRUE)
+                : new OperationDto("delete", leaf).withTarget("system");
     }
 }

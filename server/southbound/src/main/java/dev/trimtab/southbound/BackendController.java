@@ -396,6 +396,11 @@ public final class BackendController implements Controller {
         return Optional.ofNullable(session).map(Session::drivers);
     }
 
+    /** The configurations of which it may have something; none until it runs. */
+    List<TargetSnapshot> sent() {
+        return Optional.ofNullable(session).map(running -> running.sent().snapshots()).orElse(List.of());
+    }
+
     /** The configuration that it has confirmed last; empty until it runs. */
     Optional<TargetSnapshot> confirmed() {
         return Optional.ofNullable(session).flatMap(running -> running.sent().confirmed());

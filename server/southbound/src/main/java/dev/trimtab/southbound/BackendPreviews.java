@@ -35,7 +35,12 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     /** A text cannot be cut by paths, so who may read only a part of the target gets only the conflicts. */
     public List<BackendPreview> of(
             Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo) {
-        List<BackendPreview> all = compared(principal, target, changes, isUndo);
+        return of(principal, target, changes, isUndo, List.of());
+    }
+
+    /** The same for a change that follows an import with these edits. */
+    public List<BackendPreview> of(Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo, List<Edit> imported) {
+        List<BackendPreview> all = compared(principal, target, changes, isUndo, imported);
         return Stream.concat(all.stream(), overHiddenSecrets(target, changes)).toList();
     }
 
@@ -61,8 +66,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     }
 
     private List<BackendPreview> compared(
-            Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo) {
-        TargetChange given = Objects.requireNonNull(changes.get(target));
+            Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo, List<Edit> imported) { TargetChange given = Objects.requireNonNull(changes.get(target));
         TargetChange change = isUndo && !given.lineage().isUndo() ? given.with(Lineage.UNDO) : given;
         if (!backends.drives(target)) {
             return connects(changes, target)
@@ -77,19 +81,20 @@ public record BackendPreviews(Backends backends, ReadService reads) {
                 && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(reader.model(), edit))) {
             return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
         }
-        if (!reader.isWhole()) {
+        TargetSnapshot present = Nodes.written(reader.view().snapshot(), imported);
+ if (!reader.isWhole()) {
             return backends.of(target).stream()
                     .filter(one -> change.migrated().isEmpty()
                             && !one.hold().isOn()
                             && !one.connection().isObserved())
                     .flatMap(one -> one.drivers().stream())
-                    .flatMap(drivers -> drivers.planned(change, reader.view().snapshot()).stream())
+                    .flatMap(drivers -> drivers.planned(change, present).stream())
                     .flatMap(List::stream)
                     .filter(one -> !one.conflicts().isEmpty())
                     .map(one -> onlyConflicts(reader, one))
                     .toList();
         }
-        List<BackendPreview> all = backends.previews(target, change);
+        List<BackendPreview> all = backends.previews(change, present);
         return Stream.concat(all.stream(), refusal(reader.view().snapshot(), change))
                 .map(one -> new BackendPreview(
                         one.backend(), one.system(), one.outcome(), masked(reader, one.text()), conflicts(reader, one)))

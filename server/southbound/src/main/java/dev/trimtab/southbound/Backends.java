@@ -141,7 +141,7 @@ public interface Backends extends AnswerSource {
     }
 
     /** The previews of a dry run from the target's backends. Only for a user who may read all of the target. */
-    default List<BackendPreview> previews(TargetId target, TargetChange change) {
+    default List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
         return List.of();
     }
 

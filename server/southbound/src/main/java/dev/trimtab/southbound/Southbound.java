@@ -342,10 +342,7 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public List<BackendPreview> previews(TargetId target, TargetChange change) {
-        return targets.find(target).stream()
-                .flatMap(view -> controllers.of(target).stream()
-                        .flatMap(backend -> backend.previews(change, view.snapshot()).stream()))
+    public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) { return controllers.of(present.target()).stream().flatMap(backend -> backend.previews(change, present).stream())
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.workflow.Effect;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,6 +93,8 @@ public final class Configurations {
             case "create" -> new Operation.Create(target, path, value);
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
+ case "add", "remove" -> new Operation.Values(target, path, value, write.operation().equals("remove"));
+ case "move" -> new Operation.Move(target, path, ListPosition.parse(String.valueOf(write.value())));
             case "allocate" -> new Operation.Allocate(target, path, allocation(path, write.value()));
             default -> new Operation.Delete(target, path);
         };

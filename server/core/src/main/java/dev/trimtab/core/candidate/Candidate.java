@@ -14,6 +14,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -58,6 +59,7 @@ public record Candidate(
      * @param heapBytes what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      * @param growth the bytes that it adds to the configuration; negative if it takes more away
      * @param rendered empty unless it changes the renderer's state, or overwrites rendered values
+     * @param merged see {@link Lineage#merged}
      */
     public record Part(
             WorkingTree.BaseSnapshot baseSnapshot,
@@ -68,11 +70,9 @@ public record Candidate(
             Optional<Migrated> migrated,
             long heapBytes,
             long growth,
-            Optional<Rendered> rendered) {
-
-        Part with(Rendered output) {
+            Optional<Rendered> rendered, Set<Path> merged) { Part with(Rendered output) {
             return new Part(
-                    baseSnapshot, modification, tip, indexes, edits, migrated, heapBytes, growth, Optional.of(output));
+                    baseSnapshot, modification, tip, indexes, edits, migrated, heapBytes, growth, Optional.of(output), merged);
         }
 
         /** Its edits without the renderer's output. */
@@ -106,8 +106,7 @@ public record Candidate(
                     migrated,
                     rendered.map(Rendered::requested),
                     rendered.map(Rendered::sharesBefore).orElse(Map.of()),
-                    rendered.map(Rendered::ownedLists).orElse(Map.of()),
-                    Lineage.NONE);
+                    rendered.map(Rendered::ownedLists).orElse(Map.of()), Lineage.NONE.merging(merged));
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */

@@ -11,9 +11,11 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;
+import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
@@ -41,8 +43,7 @@ final class PartBuilder {
                 draft.baseSnapshot(),
                 change.modification(),
                 change.tip(),
-                change.verdict().indexes(),
-                draft::edits);
+                change.verdict().indexes(), draft::edits, ValueEdits.merged(draft.steps()));
     }
 
     /** The part of a removed target. An empty tree is not validated. */
@@ -58,7 +59,7 @@ final class PartBuilder {
                     modification,
                     tip,
                     ConstraintIndexes.UNKNOWN,
-                    () -> TreeEdits.edits(tree.served().model(), tip));
+                    () -> TreeEdits.edits(tree.served().model(), tip), Set.of());
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
         }
@@ -69,7 +70,7 @@ final class PartBuilder {
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,
-            Supplier<List<Edit>> edits) {
+            Supplier<List<Edit>> edits, Set<Path> merged) {
         WorkingTree tree = baseSnapshot.tree();
         long growth = TreeSize.growth(tip);
         reserveForRemoved(Math.max(0, -growth));
@@ -81,8 +82,7 @@ final class PartBuilder {
                 edits.get(),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
                 pending.command().dryRun() ? 0 : TreeFootprint.heapBytes(tip),
-                growth,
-                Optional.empty());
+                growth, Optional.empty(), merged);
     }
 
     /** A short request can delete much, and the transaction holds all of that as text. */

@@ -1,8 +1,15 @@
 package dev.trimtab.core.command;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +19,27 @@ import org.jspecify.annotations.Nullable;
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
  * @param isTimed whether it was made as a confirmed commit
  * @param keepsDrift whether it is an undo that nobody has previewed. It leaves a value that somebody has set at the device since
+ * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
  */
 public record Lineage(
-        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed, boolean keepsDrift) {
-    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false);
-    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false);
+        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed, boolean keepsDrift, Set<Path> merged) {
+    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, Set.of());
+    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, Set.of());
 
     public static Lineage importFrom(String backend) {
-        return new Lineage(false, Revision.NONE, backend, false, false);
+        return new Lineage(false, Revision.NONE, backend, false, false, Set.of());
     }
 
-    static Lineage undoOf(TargetChange change) {
-        return new Lineage(true, change.revision(), change.lineage().importedFrom(), false, false);
+    public static Lineage undoOf(TargetChange change) {
+        Lineage undone = change.lineage();
+        return new Lineage(true, change.revision(), undone.importedFrom(), false, false, undone.merged());
+    }
+
+    /** The same with more leaf-lists that are merged. */
+    public Lineage merging(Set<Path> lists) {
+        return merged.containsAll(lists)
+                ? this
+                : new Lineage(isUndo, undone, importedFrom, isTimed, keepsDrift, Set.copyOf(Sets.union(merged, lists)));
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -40,11 +56,11 @@ public record Lineage(
     }
 
     public Lineage keepingDrift() {
-        return new Lineage(isUndo, undone, importedFrom, isTimed, true);
+        return new Lineage(isUndo, undone, importedFrom, isTimed, true, merged);
     }
 
     Lineage timed() {
-        return new Lineage(isUndo, undone, importedFrom, true, keepsDrift);
+        return new Lineage(isUndo, undone, importedFrom, true, keepsDrift, merged);
     }
 
     /** The stored form. */
@@ -52,7 +68,8 @@ public record Lineage(
         return ((isUndo ? " undo=" + undone.value() : "")
                         + (importedFrom == null ? "" : " import=" + importedFrom)
                         + (isTimed ? " timed=true" : "")
-                        + (keepsDrift ? " keeps-drift=true" : ""))
+                        + (keepsDrift ? " keeps-drift=true" : "")
+ + (merged.isEmpty() ? "" : merged.stream().map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)).sorted().collect(Collectors.joining(",", " merged=", ""))))
                 .strip();
     }
 
@@ -64,6 +81,7 @@ public record Lineage(
                 new Revision(Long.parseLong(words.getOrDefault("undo", "0"))),
                 words.get("import"),
                 words.containsKey("timed"),
-                words.containsKey("keeps-drift"));
+                words.containsKey("keeps-drift"),
+ Splitter.on(',').omitEmptyStrings().splitToStream(words.getOrDefault("merged", "")).map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8))).collect(Collectors.toUnmodifiableSet()));
     }
 }

@@ -8,6 +8,7 @@ import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.engine.tree.ListPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public sealed interface Operation {
             case Create create -> new Create(target, path, create.value());
             case Allocate allocate -> new Allocate(target, path, allocate.wanted());
             case Require require -> new Require(target, path, require.condition());
+            case Values values -> new Values(target, path, values.value(), values.isRemoval());
+            case Move move -> new Move(target, path, move.position());
         };
     }
 
@@ -58,6 +61,24 @@ public sealed interface Operation {
      * value is chosen after all other operations of the command.
      */
     record Allocate(TargetId target, Path path, Allocation wanted) implements Operation {}
+
+    /** Adds some values to a leaf-list, or removes them. Its other values stay, also those that only a device has. */
+    record Values(TargetId target, Path path, Value value, boolean isRemoval) implements Operation {
+        /** A single value needs no brackets. */
+        public Values {
+            if (value instanceof Value.Json(byte[] text, boolean strict)) {
+                String json = new String(text, StandardCharsets.UTF_8).strip();
+                value = json.startsWith("[") ? value : new Value.Json(("[" + json + "]").getBytes(StandardCharsets.UTF_8), strict);
+            }
+        }
+
+        public String verb() {
+            return isRemoval ? "remove" : "add";
+        }
+    }
+
+    /** Gives an entry another position in a list that the user orders; a failure if it does not exist. */
+    record Move(TargetId target, Path path, ListPosition position) implements Operation {}
 
     /**
      * Changes nothing; a failure unless the node exists, or a condition holds there.

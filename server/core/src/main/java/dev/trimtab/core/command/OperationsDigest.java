@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,8 @@ public final class OperationsDigest {
             case Operation.Replace replace -> write(2, replace.value());
             case Operation.Update update -> write(3, update.value());
             case Operation.Create create -> write(4, create.value());
+            case Operation.Values values -> write(values.isRemoval() ? 9 : 8, values.value());
+            case Operation.Move move -> write(10, new Value.Text(move.position().json()));
             case Operation.Allocate allocate ->
                 write(7, new Value.Text(allocate.wanted().json()));
         }

@@ -63,7 +63,9 @@ public record TargetChange(
         this(model, revision, edits, migrated, requested, sharesBefore, Map.of(), Lineage.NONE);
     }
 
-    public TargetChange with(Lineage other) {
+    /** The leaf-lists that it merges stay so: its operations have said that. */
+    public TargetChange with(Lineage given) {
+        Lineage other = given.merging(lineage.merged());
         return other.equals(lineage)
                 ? this
                 : new TargetChange(model, revision, edits, migrated, requested, sharesBefore, ownedLists, other);

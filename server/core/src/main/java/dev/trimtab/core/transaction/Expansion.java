@@ -75,7 +75,7 @@ public final class Expansion {
 
     /**
      * The operation for each entry that its wildcards match now and that the principal sees; none if there is no such entry. Each but a delete comes
-     * after a condition, so that an entry which is deleted meanwhile is not created again.
+     * after a condition, so that an entry which is deleted meanwhile is not created again. Values are added and removed only in the leaf-lists that exist.
      *
      * @throws FailureException with {@code Malformed} as soon as all operations so far are more than a command may have
      */
@@ -86,7 +86,10 @@ public final class Expansion {
         List<PathElement> elements = operation.path().elements();
         int depth = wildcardDepth(operation.path());
         List<Operation> all = new ArrayList<>();
-        for (Path entry : entries(operation.target(), new Path(elements.subList(0, depth)))) {
+        // A port without a list of VLANs is no trunk, or allows all of them.
+        Path pattern = operation instanceof Operation.Values ? operation.path() : new Path(elements.subList(0, depth));
+ for (Path match : entries(operation.target(), pattern)) {
+            Path entry = new Path(match.elements().subList(0, depth));
             charge(operation);
             Path path = entry;
             for (PathElement below : elements.subList(depth, elements.size())) {

@@ -146,7 +146,11 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
         SchemaNode root = targets.findLoaded(operation.target())
                 .map(target -> target.model().root())
                 .orElse(null);
-        PolicyDecision.Access access = decision.access(RulePath.of(root, operation.path()));
+        Path path = operation.path();
+        if (operation instanceof Operation.Move && !path.isRoot()) {
+            path = path.parent().child(path.elements().getLast().name()); // a move changes what the other entries mean
+        }
+        PolicyDecision.Access access = decision.access(RulePath.of(root, path));
         return operation instanceof Operation.Require
                 ? access != PolicyDecision.Access.NONE
                 : access == PolicyDecision.Access.ALL;

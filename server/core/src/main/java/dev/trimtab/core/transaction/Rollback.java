@@ -21,6 +21,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.CanonicalValues;
@@ -36,9 +37,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -253,6 +256,10 @@ final class Rollback {
     }
 
     private void collect(Edit edit, TargetChange change, TargetSnapshot present, List<Edit> edits) {
+        if (change.lineage().importedFrom() == null && change.lineage().merged().contains(edit.path()) && !isStillAsLeft(edit, present)) {
+            valuesOf(edit, present).ifPresent(edits::add);
+            return;
+        }
         if (isStillAsLeft(edit, present) || isStillAsRendered(edit, change, present)) {
             edits.add(edit);
             return;
@@ -263,6 +270,27 @@ final class Rollback {
             edits.add(edit); // the caller's rights are checked before a conflict is told
             conflicts.add(new Place(present.target(), edit.path()));
         }
+    }
+
+    /** Added and removed values are taken back one by one. This is the edit that would have led from the result to the present list. */
+    private static Optional<Edit> valuesOf(Edit edit, TargetSnapshot present) {
+        Instance at = PathResolver.resolve(present.model(), edit.path());
+        SchemaNode schema = at.schema();
+        Function<@Nullable String, List<Object>> values = json -> LeafLists.values(schema, json == null ? null : TreeEdits.decode(present.model(), at, json));
+        NormalizedNode now = present.read(at.id()).orElse(null);
+        List<Object> result = LeafLists.merged(
+                LeafLists.values(schema, now),
+                values.apply(edit instanceof Edit.Put put ? put.json() : null),
+                values.apply(edit.before()),
+                value -> LeafLists.text(schema, value));
+        boolean isEntryGone = now == null
+                && Stream.iterate(edit.path().parent(), path -> !path.isRoot(), Path::parent)
+                        .map(path -> PathResolver.resolve(present.model(), path))
+                        .anyMatch(above -> (above.isEntry() || above.schema().presence()) && present.read(above.id()).isEmpty());
+        if (isEntryGone) {
+            return Optional.empty();
+        }
+        return TreeEdits.edits(at, result.isEmpty() ? null : LeafLists.node(schema, result), now).stream().findFirst();
     }
 
     /** A container without presence only groups its children, so what later transactions have put beside them is no conflict. Empty for other nodes. */

@@ -83,7 +83,9 @@ record ResolvedOperation(
             case Operation.Replace(var target, var _, var _) ->
                 new Operation.Replace(target, path, requireNonNull(value));
             case Operation.Allocate(var target, var _, var wanted) -> new Operation.Allocate(target, path, wanted);
-            case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
+            case Operation.Values(var target, var _, var _, var isRemoval) -> new Operation.Values(target, path, requireNonNull(value), isRemoval);
+ case Operation.Move _ -> operation.at(operation.target(), path);
+ case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
             case Operation.Require(var target, var _, var condition) -> new Operation.Require(target, path, condition);
         };
     }
@@ -103,8 +105,13 @@ record ResolvedOperation(
         return reached(present).flatMap(node -> text(target, at, node));
     }
 
+    /** Whether the operation works with whatever the list has, so that no other change of that is in its way. */
+    private boolean isRelative() {
+        return operation instanceof Operation.Values || operation instanceof Operation.Move;
+    }
+
     private Optional<NormalizedNode> reached(NormalizedNode present) {
-        return Optional.ofNullable(
+        return isRelative() ? Optional.empty() : Optional.ofNullable(
                 operation instanceof Operation.Update && value != null ? MergeReach.in(present, value) : present);
     }
 
@@ -175,7 +182,7 @@ record ResolvedOperation(
 
     /** Whether the operation says what is at {@code path} afterwards. */
     boolean decides(Path path) {
-        if (!leads(at.path(), path)) {
+        if (!leads(at.path(), path) || isRelative()) {
             return false;
         }
         if (isWhole() || value == null) {
@@ -190,7 +197,7 @@ record ResolvedOperation(
     /** Whether nothing of what was there before is left. */
     boolean isWhole() {
         Kind kind = at.schema().kind();
-        return !(operation instanceof Operation.Update) || kind == Kind.LEAF || kind == Kind.LEAF_LIST;
+        return !isRelative() && (!(operation instanceof Operation.Update) || kind == Kind.LEAF || kind == Kind.LEAF_LIST);
     }
 
     /** Whether {@code path} is a place or below it, both as the model writes them. A list as a whole leads to all of its entries. */
@@ -234,8 +241,7 @@ record ResolvedOperation(
 
     /** Whether nothing is left of {@code earlier}, an operation below this one that came before it. */
     boolean replaces(ResolvedOperation earlier) {
-        if (keepsSecrets()) {
-            return false; // they may be in the earlier one
+        if (keepsSecrets() || isRelative()) { return false; // it builds on the earlier one
         }
         if (operation instanceof Operation.Allocate) {
             return earlier.operation instanceof Operation.Allocate; // a value that was written may be kept

@@ -1,12 +1,15 @@
 package dev.trimtab.southbound.apply;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.plan.MergedLists;
 import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.Replay;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -139,9 +142,8 @@ public record Evidence(
             state.records().imports().release(changes.get());
             forgetHashes(plan, state.memory());
         }
-        if (!state.policy().isExclusive()) {
-            state.records()
-                    .deletions()
+        MergedLists.noteShared(state, plan.restoration().hasImport() ? changes.get() : Lists.transform(plan.restoration().savings(), Replay.Saving::change), plan.to());
+        if (!state.policy().isExclusive()) { state.records().deletions()
                     .update(
                             path -> !Nodes.at(plan.to(), path).isEmpty(),
                             plan.removed().stream()

@@ -167,7 +167,7 @@ public final class ReadBack {
             return Optional.empty();
         }
         Claims claims = state.claimsOn(intended);
-        var comparison = new Comparison(intended, present, list -> LeafListValues.isShared(list, claims));
+        var comparison = new Comparison(intended, present, list -> LeafListValues.isShared(list, claims) || (plan.isWhole() && memory.isShared(list.instance().path())));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
         Map<Path, LeftBehind> kept = new LinkedHashMap<>();
@@ -209,7 +209,8 @@ public final class ReadBack {
         boolean isConfigured = !Nodes.at(intended, fact.path()).isEmpty();
         return switch (fact.kind()) {
             case ADDED -> !isInOurEntry(intended, fact.path());
-            case KEPT -> isConfigured; // the drift check finds out when it has gone
+            case SHARED -> !isConfigured;
+ case KEPT -> isConfigured; // the drift check finds out when it has gone
             case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
         };
     }

@@ -150,8 +150,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */
-    private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
-            throws BackendUnavailableException {
+    private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues) throws BackendRefusedException, BackendUnavailableException {
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
         Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
         var replay = new Replay(state, reads, route, changes);
@@ -165,7 +164,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     .forEach(replay::leaveAlone);
         }
         Restoration replayed =
-                replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), writesOldValues);
+                replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), goal.waiting().isRequestLast(), writesOldValues);
         return replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
     }
 

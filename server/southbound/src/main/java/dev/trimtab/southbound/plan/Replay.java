@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -63,6 +64,8 @@ public final class Replay {
 
     private final Map<Revision, Saving> savings = new LinkedHashMap<>();
 
+    private final MergedLists merged;
+
     /**
      * What a change overwrites.
      *
@@ -98,15 +101,14 @@ public final class Replay {
                                 reads)));
         List<Overwrites> all = Stream.concat(unsaved.values().stream(), named.values().stream())
                 .toList();
-        List<Path> places = all.stream().flatMap(one -> one.places().stream()).toList();
+        this.merged = new MergedLists(state, intended, changes);
+ List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.paths().stream()).toList();
         Optional<PresentTree> present = places.isEmpty()
                 ? Optional.empty()
                 : reads.optional(() -> reads.beforeWriting(
                         places, all.stream().flatMap(Overwrites::entries).toList(), intended));
-        for (LoggedChange change : changes) {
-            if (change.isImportAt(state.id())) {
-                skip(change);
-            }
+        present.ifPresent(tree -> merged.read(tree, reads));
+ for (LoggedChange change : changes) { if (change.isImportAt(state.id())) { skip(change); merged.skip(change); }
             sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
         TargetSnapshot afterwards = Nodes.written(
@@ -228,10 +230,8 @@ public final class Replay {
         List<TargetSnapshot> unanswered = from.stream()
                 .filter(one -> !precedes(one, change) && one.model().equals(intended.model()))
                 .toList();
-        if (!state.sent().mayHave(change.revision())
-                || (unsaved != null
-                        && present.filter(tree -> unsaved.isMissing(tree, unanswered))
-                                .isPresent())) {
+        boolean isFirstTry = !state.sent().mayHave(change.revision())|| (unsaved != null&& present.filter(tree -> unsaved.isMissing(tree, unanswered)).isPresent());
+ if (isFirstTry) {
             boolean isUnread = present.isEmpty()
                     && named.containsKey(change.revision())
                     && !change.edits().isEmpty();
@@ -276,7 +276,21 @@ public final class Replay {
                             node.text(),
                             node.cause())
                     : node);
-            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
+            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree()))); }
+        if (!merged.paths().isEmpty()) {
+            merge(change, isFirstTry, overwrites.get());
+        }
+    }
+
+    private void merge(LoggedChange change, boolean isFirstTry, Overwrites overwrites) {
+        Saving saving = requireNonNull(savings.get(change.revision()));
+        Map<Path, Node> nodes = new LinkedHashMap<>();
+        saving.nodes().ifPresent(all -> all.forEach(node -> nodes.put(node.path(), node)));
+        List<Node> ofUndone = change.lineage().isUndo() ? saved(change.lineage().undone()).orElse(List.of()) : List.of();
+        merged.apply(change, isFirstTry ? nodes : new HashMap<>(), ofUndone, restores);
+        if (isFirstTry) {
+            nodes.replaceAll((path, node) -> merged.paths().contains(path) ? overwrites.storable(node) : node);
+            savings.put(change.revision(), new Saving(change, saving.nodes().map(_ -> List.copyOf(nodes.values())), saving.named(), true));
         }
     }
 
@@ -285,8 +299,7 @@ public final class Replay {
         Predicate<Path> isRendered = change.change().rendered();
         List<Node> edited = present.stream()
                 .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                        .flatMap(all -> all.editedSince(tree, from, isRendered)))
-                .toList();
+                        .flatMap(all -> all.editedSince(tree, from, isRendered))).filter(node -> !change.lineage().merged().contains(node.path())).toList();
         List<Node> newer = edited.stream()
                 .filter(node -> !isRendered.test(node.cause())
                         && overwrites.storable(node).kind() != Kind.UNKNOWN
@@ -451,9 +464,10 @@ public final class Replay {
      * The route that follows from the changes.
      *
      * @param isWhole whether all of the configuration is sent
-     * @param writesOldValues false if the device has refused them
+     * @param isCorrection whether a user has requested that, so that no value of others is merged
+ * @param writesOldValues false if the device has refused them
      */
-    public Restoration result(Claims claims, boolean isWhole, boolean writesOldValues) {
+    public Restoration result(Claims claims, boolean isWhole, boolean isCorrection, boolean writesOldValues) throws BackendRefusedException {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
                 .map(node -> returning().withClaimedValues(node, claims))
@@ -462,12 +476,12 @@ public final class Replay {
         boolean isMoved = !wanted.isEmpty()
                 || !unwritten.isEmpty()
                 || from.stream().anyMatch(one -> !one.model().equals(intended.model()));
-        return isMoved
-                ? Restoration.of(
+        Restoration result = isMoved? Restoration.of(
                         new Route(from, intended, route.touched(), isWhole),
                         wanted,
                         unwritten,
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
+ return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
     }
 }

@@ -17,12 +17,13 @@ import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
@@ -91,16 +92,23 @@ public record Restoration(
 
     /** The same with some drift at both ends of the route, so that the change leaves it as it is. */
     Restoration keeping(List<Node> drift) {
-        if (drift.isEmpty()) {
+        return between(drift, drift, drift.stream().map(Node::path).toList(), List.of());
+    }
+
+    /** The same with other values of some nodes at its start and at its end. */
+    Restoration between(List<Node> starts, List<Node> ends, List<Path> differing, Collection<Path> touched) {
+        if (starts.isEmpty() && ends.isEmpty()) {
             return this;
         }
-        UnaryOperator<TargetSnapshot> asShown =
-                one -> Nodes.changed(one, draft -> drift.forEach(node -> write(node, draft, one.model())));
-        var kept = new Route(
-                route.from().stream().map(asShown).toList(), asShown.apply(route.to()), route.touched(), false);
-        List<Path> all =
-                Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
-        return new Restoration(kept, restored, released, unrestored, all, savings, hasImport);
+        BiFunction<TargetSnapshot, List<Node>, TargetSnapshot> with =
+                (one, nodes) -> Nodes.changed(one, draft -> nodes.forEach(node -> write(node, draft, one.model())));
+        var other = new Route(
+                route.from().stream().map(one -> with.apply(one, starts)).toList(),
+                with.apply(route.to(), ends),
+                Stream.concat(route.touched().stream(), touched.stream()).toList(),
+                route.isWhole());
+        List<Path> all = Stream.concat(drifted.stream(), differing.stream()).toList();
+        return new Restoration(other, restored, released, unrestored, all, savings, hasImport);
     }
 
     /** The same for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */

@@ -29,6 +29,7 @@ import dev.trimtab.southbound.diff.Notation;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -51,7 +52,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Keeps the values that others have put into leaf-lists of a shared device. A change writes a leaf-list only as a whole, so theirs are read and
- * sent with ours. A leaf-list in which a person has a value is sent as it is, unless only services change it. Not thread-safe.
+ * sent with ours. A leaf-list that a person has written is sent as it is, unless only services change it. {@link MergedLists} has the edits of single values. Not thread-safe.
  */
 public final class SharedLeafLists {
     private final DeviceReads device;
@@ -90,14 +91,11 @@ public final class SharedLeafLists {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
         for (Path place : places) {
-            List<Match> lists = claims.within(place)
-                    .filter(claim -> claim.node().value().isPresent())
-                    .map(claim -> claim.node().path())
-                    .distinct()
+            Stream<Path> ofPeople = keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream();
+ List<Match> lists = Stream.concat(claims.within(place).filter(claim -> claim.node().value().isPresent()).map(claim -> claim.node().path()), ofPeople).distinct()
                     .filter(list -> !basis.isStrict(list))
                     .flatMap(list -> Nodes.at(intended, list).stream())
-                    .filter(list -> isShared(list, claims))
-                    .toList();
+                    .filter(list -> isShared(list, claims) || (!keepsDrift && basis.memory().isShared(list.instance().path()))).toList();
             Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
             for (Match list : lists) {
                 Optional<NormalizedNode> theirs = present.flatMap(

@@ -58,14 +58,18 @@ public final class DeviceMemory {
         /** The device has confirmed the delete of our node, and still has it. */
         KEPT,
         /** The device has confirmed a new value, and still has the hash of the earlier one. The digest is of that hash and the new value. */
-        STALE
-    }
+        STALE,
+ /** Values were added to the leaf-list one by one, so those of others are no drift. */
+ SHARED }
 
     /** What a device showed at a path right after a change. */
     public record Fact(Kind kind, Path path, String digest) {
         /** The fact of a value, as JSON, or of null for nothing. */
         public static Fact of(Kind kind, Path path, @Nullable String shown) {
-            return new Fact(kind, path, shown == null ? "" : DeviceMemory.digest(shown));
+            return new Fact(kind, path, shown == null ? "" : DeviceMemory.digest(shown)); }
+
+        public static Fact shared(Path leafList) {
+            return new Fact(Kind.SHARED, leafList, "-");
         }
     }
 
@@ -87,6 +91,10 @@ public final class DeviceMemory {
     public synchronized boolean knows(Kind kind, Path path, @Nullable String shown) {
         Fact fact = facts.get(path.toString());
         return fact != null && fact.equals(Fact.of(kind, path, shown));
+    }
+
+    public synchronized boolean isShared(Path leafList) {
+        return !facts.isEmpty() && Fact.shared(leafList).equals(facts.get(leafList.toString()));
     }
 
     /** Whether a node, or one above it, is hidden. */

@@ -48,6 +48,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 final class Configurations {
     static final TargetId TARGET = new TargetId("box");
     static final ServedModel SERVED = load();
+ static final Path SEARCH = Path.parse("/box/search");
 
     private static final LoadedModel MODEL = SERVED.model();
     private static final Claim.Claimant SERVICE =
@@ -111,15 +112,21 @@ final class Configurations {
                 : Optional.of(version(now, next, Values.of(edits), added, Lineage.NONE, true));
     }
 
-    static Optional<Version> undo(Version now, Version undone) {
+    static Optional<Version> undo(Version now, Version before, Version undone) {
         TargetChange change = undone.change().change();
         List<Edit> edits =
                 change.edits().stream().flatMap(Configurations::parts).toList();
+        if (change.lineage().merged().contains(SEARCH) && change.lineage().importedFrom() == null) {
+            Values next = now.values();
+            for (String node : before.values().differences(undone.values())) {
+                next = next.edited((before.values().has(node) ? "" : "-") + node.substring("/box/".length()));
+            }
+            return change(now, next, Lineage.undoOf(change));
+        }
         if (change.isOnlyRendered() || !edits.stream().allMatch(edit -> isAsLeft(edit, now.snapshot()))) {
             return Optional.empty();
         }
-        var lineage = new Lineage(true, change.revision(), change.lineage().importedFrom(), false, false);
-        return change(now, values(Nodes.written(now.snapshot(), TreeEdits.reverse(edits))), lineage);
+        return change(now, values(Nodes.written(now.snapshot(), TreeEdits.reverse(edits))), Lineage.undoOf(change));
     }
 
     private static Stream<Edit> parts(Edit edit) {
@@ -143,16 +150,19 @@ final class Configurations {
     }
 
     /** An import or an adoption. */
-    static Optional<Version> takeOver(Version now, List<Operation> operations) {
-        List<Edit> edits = operations.stream()
-                .<Edit>map(one -> one instanceof Operation.Replace replace
+    static Optional<Version> takeOver(Version now, List<Operation> operations, Set<Path> merged) {
+        if (!operations.isEmpty() && operations.getFirst() instanceof Operation.Values added) {
+            Values more = Values.NONE.merged(SEARCH.toString(), new String(((Value.Json) added.value()).text(), StandardCharsets.UTF_8));
+            return change(now, now.values().edited(String.join(" ", more.nodes()).replace("/box/", "")), Lineage.importFrom(BackendId.DEFAULT).merging(Set.of(SEARCH)));
+        }
+        List<Edit> edits = operations.stream().<Edit>map(one -> one instanceof Operation.Replace replace
                         ? new Edit.Put(
                                 one.path(),
                                 new String(((Value.Json) replace.value()).text(), StandardCharsets.UTF_8),
                                 null)
                         : new Edit.Delete(one.path(), ""))
                 .toList();
-        return change(now, values(Nodes.written(now.snapshot(), edits)), Lineage.importFrom(BackendId.DEFAULT));
+        return change(now, values(Nodes.written(now.snapshot(), edits)), Lineage.importFrom(BackendId.DEFAULT).merging(merged));
     }
 
     /** The configuration of another target that has imported a device. */

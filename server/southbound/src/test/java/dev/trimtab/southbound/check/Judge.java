@@ -31,6 +31,8 @@ public final class Judge {
 
     /** By the numbers of the transactions: the imports and their undos. */
     private final Set<Integer> imports;
+ /** The transactions that add or remove a value, and their undos. */
+ private final Set<Integer> ofValues;
 
     /** What each transaction that was sent by itself has done to the device. */
     private final Map<Integer, Effect> effects;
@@ -71,6 +73,7 @@ public final class Judge {
     public Judge(Setting setting) {
         this.setting = setting;
         this.imports = new TreeSet<>();
+ this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
     }
@@ -78,6 +81,7 @@ public final class Judge {
     Judge(Judge other) {
         this.setting = other.setting;
         this.imports = new TreeSet<>(other.imports);
+ this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
         this.fault = other.fault;
@@ -91,7 +95,7 @@ public final class Judge {
     }
 
     String historyKey() {
-        return imports + " " + effects;
+        return imports + " " + ofValues + effects;
     }
 
     /** Throws a {@link Verdict} if the step breaks a rule. */
@@ -141,9 +145,7 @@ public final class Judge {
                     before.configuration().hashed(),
                     after.configuration().hashed(),
                     told.preview()));
-            if (isImport) {
-                imports.add(number);
-            }
+            if (isImport) { imports.add(number); } else if (step.kind() == Step.Kind.VALUE || ofValues.contains(undone)) { ofValues.add(number); }
         }
         if (step.kind() == Step.Kind.IMPORT && !told.status().equals(Told.DENIED)) {
             isAllImported = true;
@@ -225,8 +227,8 @@ public final class Judge {
                     .forEach(changed::add));
         }
 
-        void judge() {
-            had.differences(has).forEach(this::judgeWrite);
+        void judge() { judgeValues();
+ had.differences(has).forEach(this::judgeWrite);
             judgeOrder();
             judgeAnswer();
             judgeAdvice();
@@ -252,6 +254,13 @@ public final class Judge {
             } else if (waiting.stream().anyMatch(one -> one.number() < 0)) {
                 effects.remove(-1);
             }
+        }
+
+        /** Naming the other values does not allow to change them. Only a correction may, or the repair of a Set without an answer. */
+        private void judgeValues() {
+            boolean isOnlyOfValues = waiting.stream().allMatch(one -> one.isImport() || ofValues.contains(one.number())) && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
+            boolean mayCorrect = corrects && step.kind().compareTo(Step.Kind.IMPORT) > 0;
+            require(!isOnlyOfValues || mayCorrect || changed.containsAll(had.differences(has)), "4 another value of the leaf-list changes", has.toString());
         }
 
         private void judgeWrite(String node) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.model.Value;
 import com.google.common.collect.ImmutableSet;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Lineage;
@@ -11,6 +12,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
@@ -27,6 +29,7 @@ import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.DevicePlanner;
@@ -40,6 +43,7 @@ import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.Overwritten;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,8 +69,7 @@ final class SimulatedServer implements BackendHistory {
 
     /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
-            Step.Kind.CHANGE,
-            Step.Kind.SERVICE,
+            Step.Kind.CHANGE, Step.Kind.VALUE, Step.Kind.SERVICE,
             Step.Kind.UNDO,
             Step.Kind.TIMER,
             Step.Kind.RESTART,
@@ -257,11 +260,13 @@ final class SimulatedServer implements BackendHistory {
             case CHANGE ->
                 Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE)
                         .map(this::commit);
-            case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
+            case VALUE -> Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE.merging(Set.of(Configurations.SEARCH))).map(this::commit);
+ case PRIOR_IMPORT -> importMissing();
+ case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
             case UNDO ->
                 Optional.of(Integer.parseInt(step.argument()))
                         .filter(number -> number < log.size())
-                        .flatMap(number -> Configurations.undo(now, log.get(number)))
+                        .flatMap(number -> Configurations.undo(now, log.get(number - 1), log.get(number)))
                         .map(this::commit);
             case IMPORT -> importAll();
             case ADOPT -> adopt();
@@ -322,8 +327,26 @@ final class SimulatedServer implements BackendHistory {
                         takeOver(drift.adoption(now(), drift.edits()), drift.notAdopted(now(), drift.edits())));
     }
 
+    /** What the removal of any value and the move of a rule would import. */
+    private Optional<Told> importMissing() {
+        var missing = new MissingNodes(now(), _ -> true);
+        missing.add(new Operation.Values(Configurations.TARGET, Configurations.SEARCH, new Value.Json("[\"a\",\"c\"]".getBytes(StandardCharsets.UTF_8), true), true));
+        missing.add(new Operation.Move(Configurations.TARGET, Path.parse("/box/rule[name=b]"), new ListPosition(ListPosition.Insert.FIRST, "")));
+        try {
+            MissingNodes.Found found = missing.at(
+                    DeviceConfiguration.of(now(), planner().reads(), state(), false).beside(Configurations.claims(now()), now()),
+                    sent.stream().map(revision -> log.get(revision).snapshot()).toList());
+            return isHeld ? Optional.empty() : takeOver(found.operations(), found.merged(), "");
+        } catch (BackendRefusedException | BackendUnavailableException | FailureException _) {
+            return Optional.empty();
+        }
+    }
+
     private Optional<Told> takeOver(List<Operation> operations, String remark) {
-        return Configurations.takeOver(log.getLast(), operations).map(next -> {
+        return takeOver(operations, Set.of(), remark);
+    }
+
+    private Optional<Told> takeOver(List<Operation> operations, Set<Path> merged, String remark) { return Configurations.takeOver(log.getLast(), operations, merged).map(next -> {
             add(next);
             deliver();
             return told(remark, false);

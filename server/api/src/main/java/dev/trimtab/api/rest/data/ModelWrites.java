@@ -3,6 +3,7 @@ package dev.trimtab.api.rest.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TagList;
@@ -19,6 +20,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
@@ -79,7 +81,11 @@ public record ModelWrites(
         refuseEmptyKey(ctx, request);
         WriteOptions options = options(ctx);
         if (!request.path().isRoot() && !changes.isKeyUsed(principal, options)) {
-            request.visible().require(request.path(), Content.CONFIG);
+            try {
+                request.visible().require(request.path(), Content.CONFIG);
+            } catch (FailureException e) {
+                throw offeringImport(principal, List.of(new Operation.Delete(request.target(), request.path())), e);
+            }
         }
         Operation operation = new Operation.Delete(request.target(), request.path());
         change(ctx, principal, request, List.of(operation), Created.NEVER, options);
@@ -122,6 +128,13 @@ public record ModelWrites(
                 });
     }
 
+    private RuntimeException offeringImport(Principal principal, List<Operation> operations, FailureException refusal) {
+        return changes.importFirst()
+                .offering(principal, operations, () -> Problems.of(refusal.failure()))
+                .<RuntimeException>map(offer -> offer)
+                .orElse(refusal);
+    }
+
     /** When a change is answered with 201. */
     private enum Created {
         NEVER,
@@ -142,7 +155,12 @@ public record ModelWrites(
             List<Operation> operations,
             Created created,
             WriteOptions options) {
-        CommitResult result = conditions.commit(ctx, principal, request, operations, options);
+        CommitResult result;
+        try {
+            result = conditions.commit(ctx, principal, request, operations, options);
+        } catch (FailureException e) {
+            throw e.failure() instanceof Failure.Invalid ? offeringImport(principal, operations, e) : e;
+        }
         Path path = operations.getLast().path();
         TargetChange change = result.targets().get(request.target());
         boolean isNew = switch (created) {

@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.transaction;
 
+import dev.trimtab.api.rest.http.Problem;
 import static dev.trimtab.api.rest.http.Dtos.each;
 
 import dev.trimtab.api.rest.call.Body;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.RequestAudit;
@@ -23,6 +23,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
@@ -31,6 +32,7 @@ import dev.trimtab.reviews.changeset.ChangeSet;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.reviews.changeset.ConflictsException;
 import dev.trimtab.reviews.changeset.Review;
+import dev.trimtab.southbound.PriorImports;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
@@ -76,13 +78,29 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         if (!request.mistakes().isEmpty()) {
             throw TransactionWrites.refusal(request, TransactionWrites.MALFORMED, List.of());
         }
-        try {
-            return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
+        importFirst(call, request);
+ try { return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
         } catch (MistakesException e) {
             if (e.failure() instanceof Failure.Denied(String reason)) {
                 RequestAudit.note(ctx, reason);
             }
             throw TransactionWrites.refusal(request, e.failure(), e.mistakes());
+        }
+    }
+
+    /** A draft commits an import only if each operation that needs one asks for it. */
+    private void importFirst(Call<?> call, TransactionRequest request) {
+        Principal principal = call.principal();
+        var _ = sets.require(principal, call.param("id"));
+        ImportFirst first = changes.importFirst();
+        List<Operation> unasked = request.all().stream().filter(request.imports().negate()).toList();
+        List<PriorImports.Import> offered = first.imports().of(principal, unasked, _ -> false);
+        if (!offered.isEmpty()) {
+            throw ImportFirst.offering(offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));
+        }
+        List<PriorImports.Import> needed = first.imports().of(principal, request.all().stream().filter(request.imports()).toList(), _ -> true);
+        if (!needed.isEmpty()) {
+            var _ = first.commit(new Changes.Request(principal, List.of(), Map.of(), changes.options(call)), needed);
         }
     }
 

@@ -38,6 +38,7 @@ import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
@@ -69,8 +70,9 @@ public final class Changes {
     private final BackendService backends;
     private final TransactionJson json;
     private final RestSettings settings;
+ private final ImportFirst importFirst;
 
-    public Changes(
+ public Changes(
             Kernel kernel,
             ChangeRequests requests,
             BackendService backends,
@@ -82,6 +84,11 @@ public final class Changes {
         this.backends = backends;
         this.json = json;
         this.settings = settings;
+        this.importFirst = new ImportFirst(backends.priorImports(), transactions, reads);
+    }
+
+    public ImportFirst importFirst() {
+        return importFirst;
     }
 
     public WriteOptions options(Call<?> call) {
@@ -243,8 +250,12 @@ public final class Changes {
             Principal principal,
             CommitResult result,
             WriteOptions options,
-            int status,
-            boolean withEdits) {
+            int status, boolean withEdits) {
+        return outcome(ctx, principal, new ImportFirst.Tried(result, Map.of()), options, status, withEdits);
+    }
+
+    ApiChangeDto outcome(Context ctx, Principal principal, ImportFirst.Tried made, WriteOptions options, int status, boolean withEdits) {
+        CommitResult result = made.result();
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
@@ -271,7 +282,7 @@ public final class Changes {
                         one -> new ApiAllocatedDto(
                                 one.target().value(), one.path().toString(), one.value()))));
         return options.dryRun()
-                ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
+                ? body.withPreviews(previews(principal, result.targets(), result.isUndo(), made.imported()))
                         .withGroups(EditGroups.ofMany(targets))
                         .withNotInEffect(TransactionJson.notInEffect(result.notices()))
                         .withObjections(TransactionJson.objections(result.objections()))
@@ -318,12 +329,16 @@ public final class Changes {
     /** The backends' previews of changes that are not committed; null for none. */
     public @Nullable List<ApiPreviewDto> previews(
             Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo) {
+        return previews(principal, changes, isUndo, Map.of());
+    }
+
+    private @Nullable List<ApiPreviewDto> previews(Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo, Map<TargetId, List<Edit>> imported) {
         return nullIfEmpty(new TreeMap<>(changes)
                 .entrySet().stream()
                         .gather(Gatherers.mapConcurrent(
                                 PREVIEWS_AT_ONCE,
                                 change -> each(
-                                        backends.previews().of(principal, change.getKey(), changes, isUndo),
+                                        backends.previews().of(principal, change.getKey(), changes, isUndo, imported.getOrDefault(change.getKey(), List.of())),
                                         one -> dto(change.getKey(), one))))
                         .flatMap(List::stream)
                         .toList());

@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.command.Operation;
@@ -14,9 +15,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.engine.tree.ListPosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,6 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,16 +39,16 @@ import org.jspecify.annotations.Nullable;
  * @param expected revisions that targets must be at
  * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
  * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
+ * @param importing the numbers of the operations that import first what only a device has
  */
 public record TransactionRequest(
         NavigableMap<Integer, List<Operation>> operations,
         NavigableMap<Integer, List<String>> mistakes,
         Map<TargetId, Revision> expected,
         String comment,
-        boolean isExpanded,
-        List<String> warnings) {
+        boolean isExpanded, List<String> warnings, Set<Integer> importing) {
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment");
-    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "selector", "path", "value");
+    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
 
     /**
      * Reads a body.
@@ -68,15 +73,22 @@ public record TransactionRequest(
         List<String> warnings = new ArrayList<>();
         boolean isExpanded = false;
         NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
-        int number = 0;
+        Set<Integer> importing = new HashSet<>();
+ int number = 0;
         for (JsonNode json : list) {
             number++;
             List<String> wrong = unknown(json, OPERATION_MEMBERS);
             Operation operation = operation(json, strict, wrong);
+            List<Operation> own = operation == null ? List.of() : withMove(operation, json, wrong);
+            if (json.has("import") && !json.path("import").isBoolean()) {
+                wrong.add("'import' is neither true nor false");
+            } else if (json.path("import").asBoolean()) {
+                importing.add(number);
+            }
             if (operation == null || !wrong.isEmpty()) {
                 mistakes.put(number, wrong);
             } else if (!json.has("selector") && (expansion == null || !Expansion.hasWildcard(operation))) {
-                operations.put(number, List.of(operation));
+                operations.put(number, own);
             } else if (expansion == null) {
                 throw Json.malformed("only a transaction takes a 'selector'; here an operation needs a 'target'");
             } else {
@@ -84,7 +96,9 @@ public record TransactionRequest(
                 List<TargetId> targets = json.has("selector")
                         ? expansion.select(Selector.parse(json.path("selector").asText()))
                         : List.of(operation.target());
-                operations.put(number, expand(operation, targets, expansion, warnings));
+                List<Operation> all = expand(operation, targets, expansion, warnings);
+                own.stream().skip(1).forEach(move -> all.addAll(expand(move, targets, expansion, new ArrayList<>())));
+                operations.put(number, all);
                 isExpanded = true;
             }
         }
@@ -92,7 +106,7 @@ public record TransactionRequest(
             warnings.addAll(0, expansion.warnings());
         }
         var request = new TransactionRequest(
-                operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings);
+                operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings, importing);
         if (body.has("matched")
                 && mistakes.isEmpty()
                 && !body.path("matched").asText().equals(request.matched())) {
@@ -113,7 +127,7 @@ public record TransactionRequest(
             }
         }
         if (!unmatched.isEmpty()) {
-            String sentence = operation.path() + " matches no entry in target " + unmatched.getFirst()
+            String sentence = operation.path() + (operation instanceof Operation.Values ? " matches no configured leaf-list" : " matches no entry") + " in target " + unmatched.getFirst()
                     + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : "");
             if (all.isEmpty()) {
                 throw new Failure.NotFound(sentence).asException();
@@ -126,6 +140,13 @@ public record TransactionRequest(
     /** The plain operations, in their order. */
     List<Operation> all() {
         return operations.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Selects those of {@link #all} that import first what only a device has. */
+    Predicate<Operation> imports() {
+        Set<Operation> all = Sets.newIdentityHashSet();
+        importing.forEach(number -> all.addAll(operations.getOrDefault(number, List.of())));
+        return all::contains;
     }
 
     /** Stands for the targets and entries that it has matched. */
@@ -172,8 +193,8 @@ public record TransactionRequest(
         if (kind.equals("allocate")) {
             return allocation(target, path, json.get("value"), wrong);
         }
-        if (json.has("value") == kind.equals("delete")) {
-            wrong.add(kind.equals("delete") ? "a delete has no 'value'" : "'value' is missing");
+        if (json.has("value") == (kind.equals("delete") || kind.equals("move"))) {
+            wrong.add(json.has("value") ? "a " + kind + " has no 'value'" : "'value' is missing");
             return null;
         }
         var value = new Value.Json(Json.bytes(json.path("value")), strict);
@@ -182,11 +203,33 @@ public record TransactionRequest(
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
             case "delete" -> new Operation.Delete(target, path);
+ case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
+ case "move" -> move(target, path, json, wrong);
             default -> {
-                wrong.add("'operation' is '" + kind + "', not create, update, replace, delete or allocate");
+                wrong.add("'operation' is '" + kind + "', not create, update, replace, delete, add, remove, move or allocate");
                 yield null;
             }
         };
+    }
+
+    /** An entry that is written with a position is moved there afterwards. */
+    private static List<Operation> withMove(Operation operation, JsonNode json, List<String> wrong) {
+        if (operation instanceof Operation.Move || !(json.has("insert") || json.has("point"))) {
+            return List.of(operation);
+        }
+        if (operation.value() == null || operation instanceof Operation.Values) {
+            wrong.add("'insert' and 'point' are for an entry of a list that is created, updated, replaced or moved");
+        }
+        return Stream.concat(Stream.of(operation), Stream.ofNullable(move(operation.target(), operation.path(), json, wrong))).toList();
+    }
+
+    private static @Nullable Operation move(TargetId target, Path path, JsonNode json, List<String> wrong) {
+        try {
+            return new Operation.Move(target, path, ListPosition.of(json));
+        } catch (IllegalArgumentException e) {
+            wrong.add(String.valueOf(e.getMessage()));
+            return null;
+        }
     }
 
     private static @Nullable Operation allocation(

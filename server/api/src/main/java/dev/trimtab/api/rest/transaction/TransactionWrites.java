@@ -1,11 +1,12 @@
 package dev.trimtab.api.rest.transaction;
 
+import dev.trimtab.api.rest.http.Problem;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
+import com.google.common.collect.Streams;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
@@ -19,14 +20,19 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.PriorImports;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Any number of changes as one transaction: POST of {@code /api/v1/transactions}. */
 public record TransactionWrites(Changes changes, ChangeSets sets) {
@@ -50,35 +56,46 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        CommitResult result = commit(changes, call.principal(), drafts, request, options);
-        ApiChangeDto answer = changes.outcome(
-                call.ctx(), call.principal(), result, options, Changes.locate(call.ctx(), result), options.dryRun());
+        ImportFirst.Tried made = commit(changes, call.principal(), drafts, request, options, options.dryRun());
+CommitResult result = made.result();
+ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
             answer = answer.withGroups(EditGroups.of(answer.targets())).withMatched(request.matched());
         }
-        List<String> warnings = Stream.concat(request.warnings().stream(), answer.warningsOrEmpty().stream())
-                .toList();
+        List<String> warnings = Streams.concat(request.warnings().stream(), answer.warningsOrEmpty().stream(), idleDeletes(call.principal(), request, result).stream()).toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
     }
 
-    /** A request, and what a dry run of it has led to. */
-    public record Tried(TransactionRequest request, CommitResult result) {}
+    /** A delete of what only a device has is no error, and deletes nothing. */
+    private Optional<String> idleDeletes(Principal principal, TransactionRequest request, CommitResult result) {
+        List<Operation> idle = request.all().stream()
+                .filter(one -> one instanceof Operation.Delete && !result.targets().containsKey(one.target()))
+                .filter(request.imports().negate())
+                .toList();
+        return Optional.of(changes.importFirst().imports().offers(principal, idle)).filter(all -> !all.isEmpty()).map(ImportFirst::offer);
+    }
+
+    /** A request, and what a dry run of it has led to; {@code needsImport} if that has assumed an import. */
+    public record Tried(TransactionRequest request, CommitResult result, boolean needsImport) {}
 
     /** Makes a dry run of a body like that of {@link #post}, with the same refusals. */
     public static Tried tried(Call<?> call, Changes changes) {
+        return tried(call, changes, true);
+    }
+
+    /** The same after the commit of the imports that it needs. */
+    public static Tried triedAfterImport(Call<?> call, Changes changes) {
+        return tried(call, changes, false);
+    }
+
+    private static Tried tried(Call<?> call, Changes changes, boolean assumesImport) {
         var request = TransactionRequest.of(
                 call.ctx().bodyAsBytes(),
                 Media.ofBody(call.ctx()).strict(),
                 changes::checkCount,
                 changes.expansion(call.principal()));
-        return new Tried(
-                request,
-                commit(
-                        changes,
-                        call.principal(),
-                        List.of(),
-                        request,
-                        changes.options(call).forDryRun()));
+        ImportFirst.Tried made = commit(changes, call.principal(), List.of(), request, changes.options(call).forDryRun(), assumesImport);
+ return new Tried(request, made.result(), !made.imported().isEmpty());
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -94,24 +111,42 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         return sets.require(principal, id).operations();
     }
 
-    private static CommitResult commit(
-            Changes changes,
-            Principal principal,
-            List<Operation> drafts,
-            TransactionRequest request,
-            WriteOptions options) {
+    private static ImportFirst.Tried commit( Changes changes, Principal principal, List<Operation> drafts, TransactionRequest request, WriteOptions options, boolean assumesImport) {
         List<Operation> operations = new ArrayList<>(drafts);
         operations.addAll(request.all());
         var change = new Changes.Request(principal, operations, request.expected(), options);
         try {
             if (request.mistakes().isEmpty()) {
-                return changes.commit(change);
+                return commit(changes, change, request.imports(), assumesImport);
             }
             changes.examine(change);
         } catch (MistakesException e) {
-            throw refusal(request, e.failure(), withoutNumbersOf(drafts, e.mistakes()));
+            Problem problem = problem(request, e.failure(), withoutNumbersOf(drafts, e.mistakes()));
+            Set<TargetId> refused = e.mistakes().stream().map(Mistake::target).collect(Collectors.toSet());
+ List<Operation> invalid = e.failure() instanceof Failure.Invalid
+                    ? request.all().stream()
+                            .filter(request.imports().negate().and(one -> !PriorImports.isRelative(one)))
+                            .filter(one -> refused.contains(one.target()))
+                            .toList()
+                    : List.of();
+            throw changes.importFirst().offering(principal, invalid, () -> problem).orElseGet(() -> new ProblemException(problem));
         }
         throw refusal(request, MALFORMED, List.of());
+    }
+
+    /** A request that is sent again has made its imports. */
+    private static ImportFirst.Tried commit(Changes changes, Changes.Request change, Predicate<Operation> imports, boolean assumesImport) {
+        ImportFirst first = changes.importFirst();
+        List<PriorImports.Import> needed = first.imports().of(change.principal(), change.operations(), imports);
+        if (needed.isEmpty() || changes.isKeyUsed(change.principal(), change.options())) {
+            return new ImportFirst.Tried(changes.commit(change), Map.of());
+        }
+        if (assumesImport) {
+            return first.tryOut(change, needed);
+        }
+        ImportFirst.Committed imported = first.commit(change, needed);
+        CommitResult result = changes.commit(imported.request());
+        return new ImportFirst.Tried(result.withNotices(result.notices().withWarning(imported.notice())), Map.of());
     }
 
     /** Mistakes by the numbers that the request's own operations have, which came behind {@code drafts}. */
@@ -123,6 +158,10 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
 
     /** Everything that is wrong, in the order of the operations. */
     static ProblemException refusal(TransactionRequest request, Failure failure, List<Mistake> mistakes) {
+        return new ProblemException(problem(request, failure, mistakes));
+    }
+
+    private static Problem problem(TransactionRequest request, Failure failure, List<Mistake> mistakes) {
         List<ApiViolationDto> all = new ArrayList<>();
         request.mistakes()
                 .forEach((number, reasons) -> reasons.forEach(
@@ -141,6 +180,6 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         }
         all.sort(Comparator.comparingInt(one -> one.operationOr(Integer.MAX_VALUE)));
         Problem problem = Problems.of(request.mistakes().isEmpty() ? failure : MALFORMED);
-        return new ProblemException(problem.with("violations", all));
+        return problem.with("violations", all);
     }
 }

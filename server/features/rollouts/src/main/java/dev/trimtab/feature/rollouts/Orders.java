@@ -17,6 +17,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +63,12 @@ record Orders(Kernel kernel, Subjects subjects) {
                     .map(operation -> operation.target().value())
                     .filter(members::contains)
                     .collect(Collectors.toSet());
-            if (!targets.isEmpty()) {
-                all.add(new Order.Operation(
-                        one.path("operation").asText(),
-                        one.path("path").asText(),
-                        one.has("value") ? one.path("value").toString() : null,
-                        targets.equals(members) ? Set.of() : targets,
-                        one.path("selector").textValue()));
+            BiConsumer<String, @Nullable String> add = (kind, value) -> all.add(new Order.Operation(kind, one.path("path").asText(), value, targets.equals(members) ? Set.of() : targets, one.path("selector").textValue()));
+            if (!targets.isEmpty() && !one.path("operation").asText().equals("move")) {
+                add.accept(one.path("operation").asText(), one.has("value") ? one.path("value").toString() : null);
+            }
+            if (!targets.isEmpty() && one.has("insert")) {
+                add.accept("move", ListPosition.of(one).json());
             }
         });
         JsonNode first = operations.path(0);

@@ -57,6 +57,9 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
         return start(call, () -> {
                     TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
                     Order order = order(call, tried);
+                    if (tried.needsImport()) {
+                        order = order(call, TransactionWrites.triedAfterImport(call, api.changes()));
+                    }
                     warnings.addAll(tried.request().warnings());
                     warnings.addAll(rollouts.warnings(call.principal(), order));
                     return order;

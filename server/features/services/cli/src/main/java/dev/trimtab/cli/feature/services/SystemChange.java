@@ -23,7 +23,7 @@ final class SystemChange {
     /** Adds an operation, and returns its value to fill in. */
     ObjectNode add(String operation, String path) {
         ObjectNode value = Json.object();
-        operations.add(new OperationDto(operation, "system", null, path, value));
+        operations.add(new OperationDto(operation, path).withTarget("system").withValue(value));
         return value;
     }
 

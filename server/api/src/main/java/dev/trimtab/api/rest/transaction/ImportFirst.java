@@ -1,0 +1,165 @@
+package dev.trimtab.api.rest.transaction;
+
+import dev.trimtab.api.rest.http.Problem;
+import dev.trimtab.contract.common.ApiImportableDto;
+import dev.trimtab.southbound.PriorImports.Import;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import dev.trimtab.api.rest.http.ProblemException;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.command.WaiverHint;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.PriorImports;
+import dev.trimtab.southbound.diff.Nodes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports what a change refers to and only a device has, in a transaction before that change, or offers to. An undo of the change then gives
+ * back what the device had. Source: ADR 153.
+ */
+public record ImportFirst(PriorImports imports, TransactionService transactions, ReadService reads) {
+    private static final int NAMED_MAX = 3;
+    private static final String OFFER = " Import that in the same step: --import, or \"import\": true in the operation";
+
+    /**
+     * The dry run of a change on top of its imports.
+     *
+     * @param imported the edits of the imports, which the result's difference does not have
+     */
+    record Tried(CommitResult result, Map<TargetId, List<Edit>> imported) {}
+
+    /** Makes a dry run of both, and refuses what either would refuse. */
+    Tried tryOut(Changes.Request request, List<Import> all) {
+        CommitResult first = transactions.commit(command(request.principal(), all).asDryRun());
+        if (request.options().proposes() || first.objections().stream().anyMatch(Objection.Diverted.class::isInstance)) {
+            throw new Failure.FailedPrecondition(sentence(all, "has to be imported first, and that needs a second person") + ": trimtab import "
+                            + all.getFirst().target() + " --path '" + all.getFirst().places().getFirst() + "' --request-approval")
+                    .asException();
+        }
+        List<Operation> both = new ArrayList<>(command(request.principal(), all).operations());
+        int count = both.size();
+        both.addAll(request.operations());
+        // Only an import may bring the violations that a device has.
+        Map<TargetId, Lineage> lineages = all.stream()
+                .filter(one -> !first.notices().brokenAt(one.target()).listed().isEmpty())
+                .collect(Collectors.toMap(Import::target, Import::lineage));
+        CommitResult whole;
+        try {
+            whole = transactions.commit(new Command(request.principal(), both, request.options().comment(), "", request.expected(), true).withLineages(lineages));
+        } catch (MistakesException e) {
+            throw new MistakesException(
+                    e.failure(),
+                    Lists.transform(e.mistakes(), one -> one.numbered(number -> Math.max(0, number - count))));
+        }
+        Map<TargetId, TargetChange> changes = new HashMap<>(whole.targets());
+        first.targets().forEach((target, imported) -> changes.put(target, after(request, target, imported, whole.targets().get(target))));
+        return new Tried(
+                whole.withTargets(changes)
+                        .withNotices(whole.notices().withBroken(Map.of()).withWarning(sentence(all, "is imported first, and managed from then on"))),
+                Maps.transformValues(first.targets(), TargetChange::edits));
+    }
+
+    /** The difference between the configuration after an import and that after both. */
+    private TargetChange after(Changes.Request request, TargetId target, TargetChange imported, @Nullable TargetChange both) {
+        TargetSnapshot present = reads.read(request.principal(), Action.READ, target).view().snapshot();
+        List<Edit> edits = TreeEdits.edits(
+                present.model(),
+                Nodes.written(present, imported.edits()).root(),
+                Nodes.written(present, both == null ? List.of() : both.edits()).root());
+        Set<Path> merged = request.operations().stream()
+                .filter(one -> one instanceof Operation.Values && one.target().equals(target))
+                .map(one -> PathResolver.canonical(present.model(), present.canonical(one.path())))
+                .collect(Collectors.toSet());
+        return new TargetChange(imported.model(), imported.revision(), edits).with(Lineage.NONE.merging(merged));
+    }
+
+    /**
+     * The transaction of some imports.
+     *
+     * @param request the change that is to follow, with the revisions that the imports have led to
+     */
+    record Committed(Changes.Request request, String notice) {}
+
+    /** Commits the imports, unless the change would be refused after them. */
+    Committed commit(Changes.Request request, List<Import> all) {
+        var _ = tryOut(request, all);
+        CommitResult result = transactions.commit(command(request.principal(), all), request.options().abandoned());
+        Map<TargetId, Revision> expected = new HashMap<>(request.expected());
+        result.revisions().forEach(expected::replace);
+        return new Committed(
+                new Changes.Request(request.principal(), request.operations(), expected, request.options()),
+                sentence(all, "was imported first, as transaction " + result.index()));
+    }
+
+    private static Command command(Principal principal, List<Import> all) {
+        return new Command(
+                        principal,
+                        all.stream().flatMap(one -> one.operations().stream()).toList(),
+                        "imported from the backend, for the next change",
+                        "",
+                        all.stream().collect(Collectors.toMap(Import::target, Import::revision)),
+                        false)
+                .withLineages(all.stream().collect(Collectors.toMap(Import::target, Import::lineage)));
+    }
+
+    /** The refusal of some operations with the offer to import, if their devices have what they refer to. */
+    public Optional<ProblemException> offering(Principal principal, List<Operation> operations, Supplier<Problem> refusal) {
+        return Optional.of(imports.offers(principal, operations)).filter(all -> !all.isEmpty()).map(all -> offering(all, refusal.get()));
+    }
+
+    static ProblemException offering(List<Import> all, Problem refusal) {
+        refusal.members().path("violations").forEach(violation -> {
+            String message = violation.path("message").asText();
+            ((ObjectNode) violation).put("message", message.substring(0, WaiverHint.indexIn(message)));
+        });
+        List<ApiImportableDto> places = all.stream()
+                .flatMap(one -> one.places().stream().map(place -> new ApiImportableDto(one.target().value(), place.toString())))
+                .toList();
+        return new ProblemException(
+                new Problem(refusal.status(), refusal.type(), refusal.title(), offer(all), refusal.members(), refusal.retryAfter())
+                        .with("importable", places));
+    }
+
+    static String offer(List<Import> all) {
+        return sentence(all, "is on the device, and not in the configuration") + "." + OFFER;
+    }
+
+    /** Such as {@code /a[b=c] of leaf-1 (and 11 more) is imported}. */
+    private static String sentence(List<Import> all, String predicate) {
+        List<String> places = all.stream()
+                .flatMap(one -> one.places().stream().map(place -> place + " of " + one.target()))
+                .toList();
+        return places.getFirst() + " " + predicate
+                + (places.size() == 1
+                        ? ""
+                        : "; the same holds for " + (places.size() <= NAMED_MAX
+                                ? String.join(" and ", places.subList(1, places.size()))
+                                : places.size() - 1 + " more"));
+    }
+}

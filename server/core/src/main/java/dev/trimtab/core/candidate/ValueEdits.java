@@ -1,0 +1,72 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Carries out the operations that add values to a leaf-list, or remove them. */
+final class ValueEdits {
+    private ValueEdits() {}
+
+    static void requireLeafList(Operation.Values operation, Instance at) {
+        if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST) {
+            throw new Failure.Malformed(
+                            operation.path(),
+                            at.path() + " is no leaf-list, so it has no values to " + operation.verb() + "; "
+                                    + (operation.isRemoval() ? "delete" : "set") + " it instead")
+                    .asException();
+        }
+        
+    }
+
+    /** Where defaults are in use, they are the other values. */
+    static void execute(Operation.Values operation, Step.Write step, LoadedModel model, TreeDraft draft) {
+        SchemaNode schema = step.at().schema();
+        Function<Object, String> text = value -> LeafLists.text(schema, value);
+        List<Object> named = LeafLists.values(schema, step.node());
+        List<Object> present = LeafLists.values(schema, draft.read(step.at().id()).orElse(null));
+        List<Object> next = operation.isRemoval()
+                ? LeafLists.merged(present, named, List.of(), text)
+                : LeafLists.merged(present, present, Stream.concat(present.stream(), named.stream()).toList(), text);
+        if (next.size() == present.size()) {
+            return;
+        }
+        if (next.isEmpty() && !schema.defaults().isEmpty()) {
+            throw new Failure.FailedPrecondition(operation.path() + " would fall back to its default, "
+                            + String.join(", ", schema.defaults()) + ". Add another value, or delete the leaf-list")
+                    .asException();
+        }
+        TreeEdits.merge(draft, model, step.at(), LeafLists.node(schema, next));
+    }
+
+    /** The leaf-lists in which some steps only add and remove values. */
+    static Set<Path> merged(List<Step> steps) {
+        List<Step> values = steps.stream().filter(step -> step.operation() instanceof Operation.Values).toList();
+        if (values.isEmpty()) {
+            return Set.of();
+        }
+        List<Step> others = steps.stream().filter(step -> !(step.operation() instanceof Operation.Values)).toList();
+        Payload written = Payload.of(others);
+        List<RulePattern> replaced = others.stream()
+                .filter(step -> step instanceof Step.Remove || step.operation() instanceof Operation.Replace)
+                .map(step -> new RulePattern(step instanceof Step.Remove remove ? remove.pattern() : step.path()))
+                .toList();
+        return values.stream()
+                .map(step -> ((Step.Write) step).at())
+                .filter(list -> !written.names(list.id()) && replaced.stream().noneMatch(above -> above.covers(list.path())))
+                .map(Instance::path)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,255 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.southbound.records.Overwritten.Node;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * Follows the leaf-lists in which waiting changes add and remove values, from what the device has to what it is to have. Not thread-safe.
+ * Source: ADR 153.
+ */
+public final class MergedLists {
+    private final DeliveryState state;
+    private final TargetSnapshot intended;
+    private final Map<Path, Instance> lists = new LinkedHashMap<>();
+    /** What the device shows; a list that cannot be read is missing. */
+    private final Map<Path, List<Object>> shown = new HashMap<>();
+    /** What the device has after the changes so far, of the lists that those touch. */
+    private final Map<Path, List<Object>> next = new HashMap<>();
+    /** The lists that a change writes as a whole, each with whether that is the last change of it. */
+    private final Map<Path, Boolean> overwritten = new HashMap<>();
+
+    MergedLists(DeliveryState state, TargetSnapshot intended, List<LoggedChange> changes) {
+        this.state = state;
+        this.intended = intended;
+        changes.stream()
+                .filter(change -> !state.policy().writesUnread()
+                        && !change.isImportAt(state.id())
+                        && change.change().model().equals(intended.model().id()))
+                .flatMap(change -> change.lineage().merged().stream())
+                .filter(list -> Nodes.entityAround(intended.model(), list).stream()
+                        .allMatch(entry -> intended.read(entry.id()).isPresent()))
+                .forEach(list -> lists.put(list, PathResolver.logged(intended.model(), list)));
+    }
+
+    Set<Path> paths() {
+        return lists.keySet();
+    }
+
+    void read(PresentTree present, DeviceReads reads) {
+        lists.forEach((path, at) -> {
+            NormalizedNode node = present.tree().readNode(at.id()).orElse(null);
+            boolean isHidden = !reads.isUnderstood(present)
+                    || present.isUnreadable(path)
+                    || state.memory().hides(path)
+                    || reads.hashed(state.policy()).isPassword(at)
+                    || (reads.hashed(state.policy()).contains(at)
+                            && node != null
+                            && LeafListValues.texts(at.schema(), node).anyMatch(text -> HashedLeaves.isMask('"' + text + '"')));
+            if (!isHidden) {
+                shown.put(path, LeafLists.values(at.schema(), node));
+            }
+        });
+    }
+
+    /**
+     * Takes the next change.
+     *
+     * @param saved what the device had before it, of which the lists are replaced here
+     * @param ofUndone what the device had before the change that it undoes
+     * @param restores the nodes that undos write back, of which the merged lists are taken out here
+     */
+    void apply(LoggedChange change, Map<Path, Node> saved, List<Node> ofUndone, Map<Path, Node> restores) {
+        
+        ChangedNodes changed = ChangedNodes.of(change, change.edits(), intended, _ -> false);
+        Predicate<Path> isRendered = change.change().rendered();
+        Maps.filterKeys(lists, changed::contains).forEach((path, at) -> {
+            List<Object> before = values(changed.before(), at);
+            List<Object> after = values(changed.after(), at);
+            List<Object> present = next.getOrDefault(path, shown.getOrDefault(path, before));
+            boolean isMerged = change.lineage().merged().contains(path);
+            if ( (isMerged || next.containsKey(path)) && !isRendered.test(path)) {
+                saved.compute(path, (_, _) -> isSame(at, present, before) ? null : node(at, present));
+            }
+            if (isMerged) {
+                restores.remove(path);
+                List<Object> earlier = ofUndone.stream()
+                        .filter(node -> node.path().equals(path))
+                        .findFirst()
+                        .flatMap(node -> values(node, at))
+                        .orElse(after);
+                next.put(path, merged(at, present, before, after, earlier));
+            } else if (isRendered.test(path)) {
+                next.put(path, merged(at, present, before, after, withPrior(at, after, before)));
+            } else {
+                next.put(
+                        path,
+                        Optional.ofNullable(restores.get(path))
+                                .flatMap(node -> values(node, at))
+                                .orElseGet(() -> changed.after().read(at.id()).isPresent() ? after : merged(at, present, before, after, after)));
+                overwritten.put(path, true);
+                return;
+            }
+            overwritten.computeIfPresent(path, (_, wasLast) -> wasLast && !isMerged);
+        });
+    }
+
+    /** An import of a whole list takes the place of the edits that were still waiting. */
+    void skip(LoggedChange imported) {
+        if (!next.isEmpty() && !imported.lineage().isUndo()) {
+            ChangedNodes changed = ChangedNodes.of(imported, imported.edits(), intended);
+            next.keySet().removeIf(list -> changed.contains(list) && !imported.lineage().merged().contains(list));
+        }
+    }
+
+    /** A value is removed unless the device had it earlier, and is added only if it had. */
+    private static List<Object> merged(Instance at, List<Object> present, List<Object> before, List<Object> after, List<Object> earlier) {
+        Function<Object, String> text = value -> LeafListValues.text(at.schema(), value);
+        Set<String> old = before.stream().map(text).collect(Collectors.toSet());
+        Set<String> wanted = after.stream().map(text).collect(Collectors.toSet());
+        Set<String> added = Sets.difference(wanted, old);
+        Stream<Object> staying = earlier.stream().filter(value -> !added.contains(text.apply(value)));
+        Stream<Object> removed = before.stream().filter(value -> !wanted.contains(text.apply(value)));
+        return LeafLists.merged(present, Stream.concat(staying, removed).toList(), earlier, text);
+    }
+
+    /** A value that the device had before a service wanted it outlasts the service. */
+    private List<Object> withPrior(Instance at, List<Object> after, List<Object> before) {
+        Set<NodeKey> prior = state.records().prior().read().keySet();
+        String parent = NodeKey.of(at.path()).parent();
+        return Stream.concat(
+                        after.stream(),
+                        before.stream().filter(value -> prior.contains(NodeKey.ofValue(parent, at.schema(), LeafLists.text(at.schema(), value)))))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Makes a route lead from the device's lists to the merged ones. A list in an entry that is gone there is left to {@link GoneEntries}.
+     *
+     * @throws BackendRefusedException if a list is to change, and the device does not tell its values
+     */
+    Restoration in(Restoration restoration, GoneEntries gone) throws BackendRefusedException {
+        Route route = restoration.route();
+        List<Node> starts = new ArrayList<>();
+        List<Node> ends = new ArrayList<>();
+        List<Path> drifted = new ArrayList<>();
+        for (Instance at : lists.values()) {
+            Path path = at.path();
+            List<Object> result = next.get(path);
+            List<Object> start = shown.get(path);
+            if (result == null || overwritten.getOrDefault(path, false) || !Route.haveModel(route.from(), intended)) {
+                continue;
+            }
+            if (start == null) {
+                requireUnchanged(at, route);
+            } else if (gone.around(path, route.from()).isEmpty()) {
+                if (!overwritten.containsKey(path)) {
+                    starts.add(node(at, start));
+                }
+                List<Object> configured = values(intended, at);
+                if (!isSame(at, result, configured)) {
+                    ends.add(node(at, result));
+                    if (!state.memory().isShared(path) || !result.containsAll(configured)) {
+                        drifted.add(path);
+                    }
+                }
+            }
+        }
+        return restoration.between(starts, ends, drifted, next.keySet());
+    }
+
+    private void requireUnchanged(Instance at, Route route) throws BackendRefusedException {
+        if (!route.from().stream().allMatch(one -> ChangedNodes.agree(one, intended, at))) {
+            throw new BackendRefusedException("the values of " + at.path()
+                    + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute");
+        }
+    }
+
+    /**
+     * Notes which leaf-lists are shared once a device has some changes: nobody has written them as a whole, so the values that others add
+     * there are no drift.
+     */
+    public static void noteShared(DeliveryState state, List<LoggedChange> changes, TargetSnapshot to) {
+        Set<Path> known = Set.copyOf(state.memory().paths(DeviceMemory.Kind.SHARED));
+        Set<Path> shared = new HashSet<>(known);
+        for (LoggedChange change : changes) {
+            Set<Path> merged = change.lineage().merged();
+            if (state.policy().isExclusive() || (shared.isEmpty() && merged.isEmpty())) {
+                continue;
+            }
+            ChangedNodes changed = ChangedNodes.of(change, change.edits(), to);
+            shared.removeIf(list -> !merged.contains(list) && changed.contains(list));
+            merged.stream()
+                    .filter(list -> changed.contains(list)
+                            && (Nodes.at(changed.before(), list).isEmpty() || isOfServices(state, list)))
+                    .forEach(shared::add);
+        }
+        state.memory().replace(facts(Sets.difference(known, shared)), facts(Sets.difference(shared, known)));
+    }
+
+    private static boolean isOfServices(DeliveryState state, Path list) {
+        return state.sent().confirmed().stream()
+                .anyMatch(last -> OwnedListChanges.claims(last)
+                        .filter(claims -> Nodes.at(last, list).stream().anyMatch(ours -> LeafListValues.isShared(ours, claims)))
+                        .isPresent());
+    }
+
+    private static List<DeviceMemory.Fact> facts(Set<Path> lists) {
+        return lists.stream().map(DeviceMemory.Fact::shared).toList();
+    }
+
+    private static boolean isSame(Instance at, List<Object> one, List<Object> other) {
+        return UserOrder.isSame(LeafLists.node(at.schema(), one), LeafLists.node(at.schema(), other));
+    }
+
+    private static List<Object> values(TargetSnapshot configuration, Instance at) {
+        return LeafLists.values(at.schema(), configuration.read(at.id()).orElse(null));
+    }
+
+    private Optional<List<Object>> values(Node saved, Instance at) {
+        return switch (saved.kind()) {
+            case VALUE -> Optional.of(LeafLists.values(at.schema(), TreeEdits.decode(intended.model(), at, saved.text())));
+            case ABSENT -> Optional.of(LeafLists.values(at.schema(), null));
+            case ENTRY, UNKNOWN, ORDER -> Optional.empty();
+        };
+    }
+
+    private static Node node(Instance at, List<Object> values) {
+        return values.isEmpty()
+                ? new Node(at.path(), Kind.ABSENT)
+                : new Node(at.path(), Kind.VALUE, JsonWriter.text(at.schema(), LeafLists.node(at.schema(), values)), at.path());
+    }
+}
