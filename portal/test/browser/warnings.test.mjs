@@ -63,7 +63,7 @@ describe('a change that takes the limits from another slice', () => {
     const { id } = await portal.request('POST', '/api/v1/change-sets', {});
     await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations: [useUpf('upf-video')] });
     await page.goto(`${portal.url}/portal/changes`);
-    await page.getByText('all rules hold, with warnings').waitFor();
+    await page.getByText('valid, with warnings').waitFor();
     await assertWarns(page, 'restarts the address pools', 'Request approval');
 
     await page.getByRole('button', { name: 'Request approval' }).click();

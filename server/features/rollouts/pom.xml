@@ -35,6 +35,7 @@
         <includes>
           <include>rollout.yaml</include>
           <include>change-rollout.yaml</include>
+          <include>undo-rollout.yaml</include>
           <include>rolling-change.yaml</include>
         </includes>
       </resource>

@@ -9,6 +9,7 @@ import { AcceptEffects } from '@portal/ui/accept-effects';
 import { Ago } from '@portal/ui/ago';
 import { Attempt } from '@portal/ui/attempt';
 import { ConfirmWithin } from '@portal/ui/confirm-within';
+import { EditGroups } from '@portal/ui/edit-groups';
 import { EditsTable } from '@portal/ui/edits-table';
 import { EffectsNote } from '@portal/ui/effects-note';
 import { latest } from '@portal/ui/latest';
@@ -21,7 +22,7 @@ import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink, WarningsNote],
+  imports: [AcceptEffects, Ago, ConfirmWithin, EditGroups, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './approval.html',
   styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })
@@ -48,7 +49,6 @@ export class ApprovalPage {
   /** The same object as long as nothing is new, so that the table is not drawn again. */
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
-  protected readonly text = (value: unknown) => JSON.stringify(value) ?? 'nothing';
   protected readonly me = computed(() => this.session.person()?.name);
   protected readonly mayCommit = computed(() => !!this.shown()?.mayCommit);
   protected readonly isProposal = computed(() => this.shown()?.committer === 'writer');

@@ -18,9 +18,6 @@ import { Rollout } from './rollouts-api';
             <option [value]="one">Transaction {{ $index + 1 }} of {{ $count }}</option>
           }
         </select>
-        @if (rollout().status === 'completed') {
-          <a class="button" [routerLink]="['/history', index()]" [queryParams]="{ undo: true }">Undo this transaction</a>
-        }
       }
     </div>
     <p class="soft">{{ rollout().title }}</p>

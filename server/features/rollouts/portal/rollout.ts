@@ -1,7 +1,7 @@
-import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { writeAccess } from '@portal/ui/access';
-import { Rollouts, Wave } from './rollouts-api';
+import { Rollouts, Standing, Wave } from './rollouts-api';
 import { SYSTEM } from '@portal/api/targets';
 import { INSTANCES } from '@portal/api/workflows';
 import { child, Path } from '@portal/model/path';
@@ -13,9 +13,10 @@ import { Pill } from '@portal/ui/pill';
 import { PlaceLink } from '@portal/ui/place-link';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { ROLLOUT, STANDING, WAVE } from './words';
+import { linkOf, STANDING, statusOf, WAVE } from './words';
 import { MessagePipe } from '@portal/ui/message-pipe';
 import { RolloutChange } from './rollout-change';
+import { UndoRollout } from './undo-rollout';
 
 /** No event tells how a cluster stands. */
 const PACE = 1000;
@@ -25,7 +26,7 @@ const CLUSTERS_MAX = 50;
 /** One rollout with its waves, live. */
 @Component({
   selector: 'tt-rollout',
-  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink],
+  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, UndoRollout],
   templateUrl: './rollout.html',
   styles: `
     .card,
@@ -53,7 +54,9 @@ const CLUSTERS_MAX = 50;
 })
 export class RolloutPage {
   private readonly api = inject(Rollouts);
-  protected readonly words = { rollout: ROLLOUT, wave: WAVE, standing: STANDING };
+  protected readonly words = { wave: WAVE, standing: STANDING };
+  protected readonly statusOf = statusOf;
+  protected readonly linkOf = linkOf;
   protected readonly attempt = new Attempt();
   readonly target = input.required<string>();
   readonly id = input.required<string>();
@@ -63,16 +66,29 @@ export class RolloutPage {
     loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
   });
   protected readonly shown = latest(this.rollout, this.id);
-  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(summarized));
+  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(wave => summarized(wave, this.goal(wave))));
   protected readonly isOfClusters = computed(() => this.target() !== SYSTEM);
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   protected readonly maySteer = computed(() => this.write() === 'all' && !this.shown()?.ended);
+  /** The server judges the rights, which are those of an undo. */
+  protected readonly isUndoable = computed(() => {
+    const one = this.shown();
+    if (!one?.wave || one.undoes || !['completed', 'catching-up', 'aborted'].includes(one.status)) return false;
+    return !one.undo || ['aborted', 'rolled-back'].includes(one.undo.status);
+  });
+  protected readonly isUndoing = linkedSignal({ source: this.id, computation: () => false });
   protected readonly reason = signal('');
   protected readonly goBack = signal(true);
   protected readonly isAborting = signal(false);
 
   constructor() {
     refresh(() => this.rollout.reload(), PACE);
+  }
+
+  /** The standing that a wave's progress counts. */
+  private goal({ status }: Wave): Standing {
+    const one = this.shown();
+    return (one?.undoes && !this.isOfClusters()) || (one?.undo && status === 'rolled-back') ? 'rolled-back' : 'ready';
   }
 
   protected placeOf(name: string): Path {
@@ -105,9 +121,9 @@ export class RolloutPage {
   }
 }
 
-function summarized({ name, status, clusters }: Wave) {
-  const isQuiet = ({ standing }: Wave['clusters'][number]) => Number(standing === 'ready' || standing === 'pending');
+function summarized({ name, status, clusters }: Wave, goal: Standing) {
+  const isQuiet = ({ standing }: Wave['clusters'][number]) => Number(standing === goal || standing === 'pending');
   const ordered = clusters.length > CLUSTERS_MAX ? clusters.toSorted((a, b) => isQuiet(a) - isQuiet(b)) : clusters;
-  const ready = clusters.filter(({ standing }) => standing === 'ready').length;
-  return { name, status, ready, count: clusters.length, listed: ordered.slice(0, CLUSTERS_MAX) };
+  const ready = clusters.filter(({ standing }) => standing === goal).length;
+  return { name, status, ready, goal: STANDING[goal].text, count: clusters.length, listed: ordered.slice(0, CLUSTERS_MAX) };
 }

@@ -7,6 +7,7 @@ import { Operation } from '@portal/api/change-sets';
 export type Rollout = components['schemas']['Rollout'];
 export type Wave = components['schemas']['RolloutWave'];
 export type Standing = components['schemas']['RolloutCluster']['standing'];
+type Pace = Partial<Record<'policy' | 'waves', string>>;
 
 /** New versions on their way over clusters, wave by wave. */
 @Injectable({ providedIn: 'root' })
@@ -32,12 +33,20 @@ export class Rollouts {
     return this.http.post(url('/api/v1/rollouts'), wanted);
   }
 
-  previewChange(operations: Operation[], policy?: string): Promise<AnswerOf<'/api/v1/rollouts/changes/preview', 'post'>> {
-    return this.http.post(url('/api/v1/rollouts/changes/preview'), { operations }, { policy });
+  previewChange(operations: Operation[], pace: Pace): Promise<AnswerOf<'/api/v1/rollouts/changes/preview', 'post'>> {
+    return this.http.post(url('/api/v1/rollouts/changes/preview'), { operations }, pace);
   }
 
-  startChange(operations: Operation[], comment: string, policy?: string): Promise<Rollout> {
-    return this.http.post(url('/api/v1/rollouts/changes'), { operations, comment }, { policy });
+  startChange(operations: Operation[], comment: string, pace: Pace): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/changes'), { operations, comment }, pace);
+  }
+
+  previewUndo(id: string): Promise<AnswerOf<'/api/v1/rollouts/{id}/undo/preview', 'post'>> {
+    return this.http.post(url('/api/v1/rollouts/{id}/undo/preview', { id }));
+  }
+
+  undo(id: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/undo', { id }));
   }
 
   pause(id: string, reason: string): Promise<Rollout> {

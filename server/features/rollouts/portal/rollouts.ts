@@ -13,7 +13,7 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { linkOf, ROLLOUT, subjectOf } from './words';
+import { linkOf, statusOf, subjectOf } from './words';
 
 /** The rollouts of one target, and the start of another. For the target `system`, all rollouts. */
 @Component({
@@ -35,7 +35,7 @@ export class RolloutsPage {
   private readonly api = inject(Rollouts);
   private readonly lifecycle = inject(Lifecycle);
   private readonly router = inject(Router);
-  protected readonly words = ROLLOUT;
+  protected readonly statusOf = statusOf;
   protected readonly subjectOf = subjectOf;
   protected readonly linkOf = linkOf;
   protected readonly attempt = new Attempt();

@@ -14,6 +14,14 @@ import { linkOf } from './words';
 import { MASK } from '@portal/model/values';
 
 const POLICIES = parsePath('/system/rollouts/policy');
+/** By the sizes that the server takes. */
+const WAVES = [
+  { sizes: '1', text: 'One target, then the rest' },
+  { sizes: '1,25%', text: 'One target, 25 %, then the rest' },
+  { sizes: '50%', text: 'Two halves' },
+  { sizes: '25%,25%,25%', text: 'Four quarters' },
+  { sizes: Array(9).fill('10%').join(), text: 'Ten tenths' },
+];
 
 /** Sends the basket to its targets in waves, after a preview of the waves. */
 @Component({
@@ -44,19 +52,22 @@ export class StartRollout {
   protected readonly hasSecret = computed(() => JSON.stringify(this.operations()).includes(MASK));
   protected readonly isOpen = signal(false);
   protected readonly policy = signal<string | undefined>(undefined);
+  protected readonly choices = WAVES;
+  protected readonly waves = signal<string | undefined>(undefined);
+  private readonly pace = computed(() => ({ policy: this.policy(), waves: this.waves() }));
   protected readonly policies = resource({
     params: () => this.isOpen() || undefined,
     loader: async () => (await this.configurations.list<{ name: string }>(SYSTEM, POLICIES, { fields: 'name' })).entries,
   });
   protected readonly plan = resource({
     params: () =>
-      this.isOpen() && this.isOffered() && !this.hasSecret() ? { operations: this.operations(), policy: this.policy() } : undefined,
-    loader: ({ params }) => this.api.previewChange(params.operations, params.policy),
+      this.isOpen() && this.isOffered() && !this.hasSecret() ? { operations: this.operations(), pace: this.pace() } : undefined,
+    loader: ({ params }) => this.api.previewChange(params.operations, params.pace),
   });
 
   protected async start(): Promise<void> {
     await this.attempt().run(async () => {
-      const rollout = await this.api.startChange(this.operations(), this.comment(), this.policy());
+      const rollout = await this.api.startChange(this.operations(), this.comment(), this.pace());
       await this.basket.discard().finally(() => this.router.navigate(linkOf(rollout)));
     });
   }

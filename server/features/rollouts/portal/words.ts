@@ -12,7 +12,7 @@ export function subjectOf({ deployment, version }: Rollout): string {
   return version ? `${deployment} to ${version}` : deployment;
 }
 
-export function linkOf({ target, id }: Rollout): string[] {
+export function linkOf({ target, id }: Pick<Rollout, 'target' | 'id'>): string[] {
   return target === SYSTEM ? ['/rollouts', id] : ['/targets', target, 'rollouts', id];
 }
 
@@ -26,6 +26,15 @@ export const ROLLOUT: Record<Rollout['status'], Word> = {
   'rolled-back': { tone: 'bad', text: 'rolled back' },
   aborted: { tone: 'neutral', text: 'aborted' },
 };
+
+/** The status of a rollout, or that of its undo. */
+export function statusOf({ status, undo }: Rollout): Word {
+  if (!undo || undo.status === 'rolled-back') return ROLLOUT[status];
+  if (undo.status === 'completed') return { tone: 'neutral', text: 'undone' };
+  return undo.status === 'running'
+    ? { tone: 'waiting', text: 'being undone' }
+    : { ...ROLLOUT[undo.status], text: `undo: ${ROLLOUT[undo.status].text}` };
+}
 
 export const WAVE: Record<Wave['status'], Word> = {
   pending: { tone: 'neutral', text: 'not begun' },

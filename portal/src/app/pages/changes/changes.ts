@@ -10,6 +10,7 @@ import { AcceptEffects } from '../../ui/accept-effects';
 import { Attempt } from '../../ui/attempt';
 import { CommandCard } from '../../ui/command-card';
 import { ConfirmWithin } from '../../ui/confirm-within';
+import { EditGroups } from '../../ui/edit-groups';
 import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';
 import { Empty } from '../../ui/empty';
@@ -26,10 +27,13 @@ import { ConflictNote } from './conflict-note';
 import { ObjectionNote } from './objection-note';
 import { Cards } from '../../ui/cards';
 
+/** More groups are shown as one table, which has a filter. */
+const GROUPS_MAX = 12;
+
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
+  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditGroups, EditsTable, EffectsNote, Empty, ObjectionNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -51,13 +55,16 @@ export class ChangesPage {
   protected readonly edits = computed(() => this.shown()?.edits.toSorted((a, b) => Number(!!a.service) - Number(!!b.service)) ?? []);
   protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
   protected readonly overwrites = computed(() => overwritesOf(this.shown()?.previews));
+  protected readonly groups = computed(() => ((this.shown()?.groups?.length ?? 0) <= GROUPS_MAX ? this.shown()?.groups : undefined));
   private readonly table = viewChild(EditsTable);
   /** Whether the changes are checked, valid, and on the screen. */
   protected readonly isReady = computed(
-    () => !this.attempt.isBusy() && this.review.status() === 'resolved' && !!this.table()?.isDrawn() && !!this.shown()?.valid && !this.shown()?.conflicts.length,
+    () => !this.attempt.isBusy() && this.review.status() === 'resolved' && !!(this.groups() ?? this.table()?.isDrawn()) && !!this.shown()?.valid && !this.shown()?.conflicts.length,
   );
   /** What the history says where nobody says why. */
   protected readonly summary = computed(() => {
+    const sentence = this.shown()?.summary;
+    if (sentence) return sentence;
     const [first, ...others] = this.table()?.rows() ?? [];
     if (!first) return '';
     const verb = first.edit.before === undefined ? 'Set' : first.edit.after === undefined ? 'Remove' : 'Change';

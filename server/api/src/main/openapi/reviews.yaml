@@ -562,6 +562,8 @@ components:
         not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: As in the answer to a dry run.}
         transfers: {type: array, items: {$ref: '#/components/schemas/ApiTransfer'}, description: As in the answer to a dry run.}
         valid: {type: boolean, description: Whether there are no violations. A refusal by an admission check counts as a violation.}
+        groups: {type: array, items: {$ref: '#/components/schemas/ApiEditGroup'}, description: 'The equal edits of several targets, the largest group first. Left out unless the groups are at most half as many as the edits.'}
+        summary: {type: string, description: As in the answer to a dry run.}
     ChangeSetConflict:
       type: object
       required: [target, path]

@@ -75,7 +75,11 @@ paths:
       parameters: &rollout-options
         - *rollout-key
         - {name: policy, in: query, description: 'An entry of /system/rollouts/policy. Without one the waves are 10 %, 25 % and the rest.', schema: {type: string}}
-        - {name: comment, in: query, description: 'Why, for the history.', schema: {type: string, maxLength: 1000}}
+        - name: waves
+          in: query
+          description: The sizes of up to 20 waves, in place of the policy's. Each is a number of targets or a share, as in 1,25%. The rest is the last wave.
+          schema: {type: string}
+        - &rollout-comment {name: comment, in: query, description: 'Why, for the history.', schema: {type: string, maxLength: 1000}}
       requestBody:
         required: true
         content:
@@ -104,15 +108,7 @@ paths:
                 type: object
                 required: [waves, warnings]
                 properties:
-                  waves:
-                    type: array
-                    items:
-                      title: PlannedWave
-                      type: object
-                      required: [name, targets]
-                      properties:
-                        name: {type: string}
-                        targets: {type: array, items: {type: string}}
+                  waves: {type: array, items: {$ref: '#/components/schemas/PlannedWave'}}
                   warnings: {type: array, items: {type: string}}
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -205,9 +201,52 @@ paths:
                 reason: {type: string, minLength: 1, maxLength: 1000}
                 goBack: {type: boolean, default: true, description: Whether the clusters get their earlier versions.}
       responses: *rollout-steered
+  /api/v1/rollouts/{id}/undo:
+    parameters: *rollout
+    post:
+      operationId: undoRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Undo a finished rollout in waves, the last wave first
+      description: >-
+        The undo is a rollout of its own, an instance of the workflow undo-rollout. Each wave undoes one transaction with the caller's rights,
+        and waits for its devices. Values that have changed since stay. A rollout that is catching up ends.
+        The undo of a bundle is a rollout of the earlier version, under the deployment's policy and without a comment.
+      parameters: [*rollout-key, *rollout-comment]
+      responses: *rollout-started
+  /api/v1/rollouts/{id}/undo/preview:
+    parameters: *rollout
+    post:
+      operationId: previewRolloutUndo
+      x-right: known
+      tags: [rollouts]
+      summary: Show the waves and the difference of a rollout's undo
+      description: It changes nothing.
+      responses:
+        <<: *read-one
+        '200':
+          description: The waves, and a dry run of all of them together.
+          content:
+            application/json:
+              schema:
+                title: RolloutUndoPreview
+                type: object
+                required: [waves, change]
+                properties:
+                  waves: {type: array, items: {$ref: '#/components/schemas/PlannedWave'}}
+                  change: {$ref: '#/components/schemas/ApiChange'}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
 
 components:
   schemas:
+    PlannedWave:
+      type: object
+      required: [name, targets]
+      properties:
+        name: {type: string}
+        targets: {type: array, items: {type: string}}
     Rollout:
       type: object
       required: [id, target, deployment, version, status, by, started, wave, waveCount]
@@ -252,6 +291,17 @@ components:
         waves: {type: array, items: {$ref: '#/components/schemas/RolloutWave'}, description: Not in a list of rollouts.}
         transactions: {type: array, items: {type: integer, format: int64}, description: 'Those of a change or a template, the oldest first. Not in a list of rollouts.'}
         warnings: {type: array, items: {type: string}, description: Only in the answer to the start of a change.}
+        undoes: {type: string, description: The id of the rollout that this one undoes.}
+        undo:
+          title: RolloutUndo
+          type: object
+          description: Its newest undo. The rollout is undone when that has completed, and keeps its own status.
+          required: [id, status, by, started]
+          properties:
+            id: {type: string}
+            status: {type: string, enum: [running, paused, catching-up, going-back, failed, completed, rolled-back, aborted]}
+            by: {type: string}
+            started: {type: string, format: date-time}
     RolloutWave:
       type: object
       required: [name, status, clusters]

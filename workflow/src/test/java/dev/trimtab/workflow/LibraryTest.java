@@ -35,6 +35,7 @@ class LibraryTest {
                 "rolling-change",
                 "rollout",
                 "change-rollout",
+                "undo-rollout",
                 "accept-version",
                 "slice-isolation",
                 "slice-from-template"

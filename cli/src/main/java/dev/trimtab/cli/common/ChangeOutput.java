@@ -49,7 +49,7 @@ public final class ChangeOutput extends Arguments {
         return exitCodeOfPlan(plan);
     }
 
-    private static int exitCodeOfPlan(JsonNode plan) {
+    public static int exitCodeOfPlan(JsonNode plan) {
         boolean isRefused = plan.path("previews")
                 .valueStream()
                 .anyMatch(preview -> preview.path("outcome").asText().equals("refused"));

@@ -117,6 +117,9 @@ public final class PlannedChange extends Arguments {
         if (plan.matched() != null) {
             based.put("matched", plan.matched());
         }
+        if (plan.summary() != null && !based.has("comment")) {
+            based.put("comment", plan.summary());
+        }
         ObjectNode revisions = based.withObject("/revisions");
         plan.targets()
                 .forEach(

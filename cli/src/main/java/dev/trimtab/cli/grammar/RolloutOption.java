@@ -30,6 +30,9 @@ public final class RolloutOption extends Arguments {
             .fallbackValue("")
             .preprocessor(new OnlyAttached()));
 
+    private final Supplier<String> waves = option(
+            "--waves SIZES",
+            "with --rollout: the sizes of the waves before the last, as numbers of targets or shares, such as 1,25%");
     private final Supplier<Boolean> detaches =
             flag("--detach", "with --rollout: returns at once; the rollout runs in the server either way");
 
@@ -39,14 +42,19 @@ public final class RolloutOption extends Arguments {
         int change(ApiClient api, JsonNode body, Wanted wanted);
 
         /** Lines about the waves that a change would have. */
-        List<String> preview(ApiClient api, JsonNode body, String policy);
+        List<String> preview(ApiClient api, JsonNode body, Wanted wanted);
 
         int template(ApiClient api, String service, String template, Wanted wanted);
     }
 
-    /** How a rollout is to be started; {@code policy} is empty for none. */
+    /** How a rollout is to be started; {@code policy} and {@code waves} are empty for none. */
     public record Wanted(
-            String policy, boolean detaches, ChangeOptions options, OutputOptions output, Terminal terminal) {}
+            String policy,
+            String waves,
+            boolean detaches,
+            ChangeOptions options,
+            OutputOptions output,
+            Terminal terminal) {}
 
     /** The word after a bare {@code --rollout} is an argument of the command, such as a folder. */
     static final class OnlyAttached implements IParameterPreprocessor {
@@ -61,8 +69,8 @@ public final class RolloutOption extends Arguments {
 
     /** Refuses the options that do not go with it. */
     public boolean isGiven(ChangeOptions options) {
-        if (policy.get().isEmpty() && detaches.get()) {
-            throw new WrongInputException("--detach needs --rollout");
+        if (policy.get().isEmpty() && (detaches.get() || !waves.get().isEmpty())) {
+            throw new WrongInputException((detaches.get() ? "--detach" : "--waves") + " needs --rollout");
         }
         if (policy.get().isPresent() && options.isOfOneTransaction()) {
             throw new WrongInputException(
@@ -72,7 +80,8 @@ public final class RolloutOption extends Arguments {
     }
 
     public Wanted wanted(ChangeOptions options, ChangeOutput output) {
-        return new Wanted(policy.get().orElseThrow(), detaches.get(), options, output.format(), output.terminal());
+        return new Wanted(
+                policy.get().orElseThrow(), waves.get(), detaches.get(), options, output.format(), output.terminal());
     }
 
     /** Makes a change in waves if the option is given, and otherwise as one transaction. */
@@ -81,7 +90,7 @@ public final class RolloutOption extends Arguments {
                 && isGiven(change.options())
                 && (change.canAsk() || change.options().dryRun())) {
             starter()
-                    .preview(api, body, policy.get().orElseThrow())
+                    .preview(api, body, wanted(change.options(), change.output()))
                     .forEach(change.output().terminal().err()::println);
             change.output().terminal().err().flush();
         }

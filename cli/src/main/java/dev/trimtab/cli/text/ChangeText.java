@@ -1,6 +1,7 @@
 package dev.trimtab.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEditGroupDto;
@@ -96,14 +97,31 @@ public final class ChangeText {
         List<Line> lines = new ArrayList<>();
         for (ApiEditGroupDto group : groups) {
             lines.add(Line.of(
-                    Kind.OTHER,
-                    "{} in {}{}",
-                    group.count() == 1 ? "once" : group.count() + " times",
-                    names(group.targets()),
-                    group.edit().serviceOr(false) ? ", through services" : ""));
-            lines.addAll(edits(List.of(group.edit())));
+                    Kind.OTHER, "{}{}", heading(group), group.edit().serviceOr(false) ? ", through services" : ""));
+            if (group.edit().before() != null || group.edit().after() != null) {
+                lines.addAll(edits(List.of(group.edit())));
+            } else { // each leaf-list has other values besides
+                group.removedOr(MissingNode.getInstance())
+                        .forEach(value -> lines.add(
+                                Line.of(Kind.REMOVED, "- {}: {}", group.edit().path(), value)));
+                group.addedOr(MissingNode.getInstance())
+                        .forEach(value -> lines.add(
+                                Line.of(Kind.ADDED, "+ {}: {}", group.edit().path(), value)));
+            }
         }
         return lines;
+    }
+
+    /** A server before 0.7.0 sends no summary. */
+    private static String heading(ApiEditGroupDto group) {
+        List<String> targets = group.targets();
+        return group.summary() == null
+                ? Plain.line("{} in {}", group.count() == 1 ? "once" : group.count() + " times", names(targets))
+                : Plain.line(
+                        "{} ({}{})",
+                        group.summary(),
+                        targets.stream().limit(NAMED_MAX).toList(),
+                        targets.size() > NAMED_MAX ? ", ..." : "");
     }
 
     /** What a change or a dry run destroys, below a heading; no line if there is nothing. */

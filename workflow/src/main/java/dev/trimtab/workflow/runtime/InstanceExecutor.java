@@ -293,7 +293,7 @@ final class InstanceExecutor {
     /** Makes a change with the present rights of its author, or pauses. */
     private @Nullable State asAuthor(State.Pending pending, StepFunction.Commit commit) throws ProblemException {
         Principal author = commit.author();
-        if (author == null || commit.change().undone() != 0) {
+        if (author == null || (commit.change().undone() != 0 && !commit.isUndo())) {
             return change(pending, commit);
         }
         Principal present = parts.present().apply(author).orElse(null);
@@ -491,7 +491,11 @@ final class InstanceExecutor {
                         false)
                 : parts.transactions()
                         .rollbacks()
-                        .undoing(rollback(principal, change.undone(), comment), change.keepsNewer());
+                        .undoing(
+                                isUndo
+                                        ? new RollbackCommand(principal, change.undone(), comment, "", false)
+                                        : rollback(principal, change.undone(), comment),
+                                change.keepsNewer());
         return new Command(
                         wanted.principal(),
                         wanted.operations(),

@@ -85,11 +85,17 @@ public final class Steering {
      * @throws FailureException with {@code FailedPrecondition} if it is being undone already
      */
     public Instance cancel(Principal principal, String id, boolean undo, String reason) {
+        return cancel(principal, id, undo, reason, "cancel it without undoing");
+    }
+
+    /** The same for a command with words of its own: {@code howToKeep} says how it ends an instance without an undo. */
+    public Instance cancel(Principal principal, String id, boolean undo, String reason, String howToKeep) {
         Problem problem = cancelled(principal, reason);
         return steer(principal, id, null, (engine, state, now) -> {
             if (undo && state.undoing()) {
-                throw new Failure.FailedPrecondition("instance " + id
-                                + " is being undone already; to leave the rest as it is, cancel it without undoing")
+                throw new Failure.FailedPrecondition(
+                                "instance " + id + " is being undone already. Mend what it waits for, or " + howToKeep
+                                        + " to leave the rest as it is")
                         .asException();
             }
             return cancel(id, problem, undo).of(engine, state, now);

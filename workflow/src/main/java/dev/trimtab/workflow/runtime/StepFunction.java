@@ -75,7 +75,7 @@ public interface StepFunction {
      * Done once the change is committed. If one of its revisions is out of date, the function is polled again.
      *
      * @param value the answer, which gets the members that {@code trimtab.set} answers with
-     * @param isUndo whether the change takes back what the instance has done
+     * @param isUndo whether the change takes back what the instance has done, or a transaction that its author wants undone
      * @param author who makes it, with wildcards in its paths; null for the workflow. The function must know that they have asked for it
      */
     record Commit(

@@ -270,6 +270,8 @@ final class RefusalsTest {
         "POST,   /api/v1/rollouts/absent/pause,                    404, 404",
         "POST,   /api/v1/rollouts/absent/resume,                   404, 404",
         "POST,   /api/v1/rollouts/absent/abort,                    404, 404",
+        "POST,   /api/v1/rollouts/absent/undo,                     404, 404",
+        "POST,   /api/v1/rollouts/absent/undo/preview,             404, 404",
         "HEAD,   /api/v1/events,                                   200, 200",
         "GET,    /api/v1/backup,                                   403, 403",
         "GET,    /api/v1/sessions?user=admin,                      403, 403",

@@ -1,6 +1,7 @@
 package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
@@ -73,6 +74,18 @@ public final class AdmissionChain {
     /** As {@link AdmissionCheck#losses}, for all checks. */
     public Stream<Map.Entry<Path, String>> losses(TargetSnapshot before, TargetSnapshot after) {
         return checks.stream().flatMap(check -> check.losses(before, after).entrySet().stream());
+    }
+
+    /** As {@link AdmissionCheck#watches}, for any check. */
+    public boolean watches(TargetId target) {
+        return checks.stream().anyMatch(check -> check.watches(target));
+    }
+
+    /** As {@link AdmissionCheck#breaches}, for all checks. */
+    public List<String> breaches(Principal reader, List<SnapshotChange> changes) {
+        return checks.stream()
+                .flatMap(check -> check.breaches(reader, changes).stream())
+                .toList();
     }
 
     /** As {@link AdmissionCheck#copiesOf}, for all checks. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
@@ -45,6 +46,16 @@ public interface AdmissionCheck {
     /** What a change of {@code system} replaces that its author may not have meant to: a sentence for each place. */
     default Map<Path, String> losses(TargetSnapshot before, TargetSnapshot after) {
         return Map.of();
+    }
+
+    /** Whether {@link #breaches} may have something to say about a target. */
+    default boolean watches(TargetId target) {
+        return false;
+    }
+
+    /** Its rules that a dry run newly breaks, although they refuse nothing: a sentence for each, with only what the reader may see. */
+    default List<String> breaches(Principal reader, List<SnapshotChange> changes) {
+        return List.of();
     }
 
     /** Where its feature has put the values of these targets outside the store: a sentence for each place. */

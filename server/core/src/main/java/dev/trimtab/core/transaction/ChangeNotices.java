@@ -1,6 +1,7 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.admission.SnapshotChange;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -11,7 +12,6 @@ import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -28,19 +28,18 @@ import java.util.stream.Stream;
 /** Finds the warnings of an uncommitted change and the values that it leaves without effect, as one principal may read them. Source: ADR 127. */
 record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffects effects, Authorizer authorizer) {
 
-    private record Change(TargetSnapshot before, TargetSnapshot after) {}
-
     boolean arePossible(Set<TargetId> changed) {
         EffectSource backends = effects.source();
         return changed.contains(TargetId.SYSTEM)
+                || changed.stream().anyMatch(admission::watches)
                 || (backends != null && changed.stream().anyMatch(backends::mayHaveNotices));
     }
 
     /** Of a dry run. */
     Notices of(Command command, Notices rendered, Map<TargetId, Candidate.Part> parts) {
-        List<Change> changes = parts.values().stream()
+        List<SnapshotChange> changes = parts.values().stream()
                 .filter(part -> part.migrated().isEmpty())
-                .map(part -> new Change(part.before(), part.after()))
+                .map(part -> new SnapshotChange(part.before(), part.after()))
                 .toList();
         return of(command.principal(), rendered, changes, command.isUndoAtBackends())
                 .withWarnings(ofWholeTargets(command.principal(), parts));
@@ -84,20 +83,21 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
 
     /** Of a preview. One that is not valid has only the renderer's. */
     Notices of(Principal principal, Preview preview) {
-        List<Change> changes = new ArrayList<>();
+        List<SnapshotChange> changes = new ArrayList<>();
         preview.targets()
                 .forEach((target, after) -> targets.findLoaded(target)
-                        .ifPresent(
-                                before -> after.ifPresent(next -> changes.add(new Change(before.snapshot(), next)))));
+                        .ifPresent(before ->
+                                after.ifPresent(next -> changes.add(new SnapshotChange(before.snapshot(), next)))));
         return of(principal, preview.notices(), preview.broken().isEmpty() ? changes : List.of(), false);
     }
 
     /** @param rendered the renderer's notices, which come first */
-    private Notices of(Principal principal, Notices rendered, List<Change> changes, boolean isUndo) {
+    private Notices of(Principal principal, Notices rendered, List<SnapshotChange> changes, boolean isUndo) {
         List<String> warnings = new ArrayList<>(rendered.warnings());
+        warnings.addAll(admission.breaches(principal, changes));
         List<Notices.Ineffective> ineffective = new ArrayList<>();
         EffectSource backends = effects.source();
-        for (Change change : changes.stream()
+        for (SnapshotChange change : changes.stream()
                 .sorted(Comparator.comparing(one -> one.before().target()))
                 .toList()) {
             TargetId target = change.before().target();
@@ -122,7 +122,7 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 rendered.broken());
     }
 
-    private List<String> ofSettings(Principal principal, Change change) {
+    private List<String> ofSettings(Principal principal, SnapshotChange change) {
         Map<Path, String> known = admission.warnings(change.before().root());
         Predicate<Path> mayRead = effects.readable(principal, TargetId.SYSTEM);
         return Stream.concat(

@@ -84,6 +84,10 @@ final class Rollback {
         return rollback;
     }
 
+    List<Place> conflicts() {
+        return conflicts;
+    }
+
     void requireOwnChanges() {
         if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyRendered)
                 && !TargetChange.isRedeploy(transaction.targets())) {

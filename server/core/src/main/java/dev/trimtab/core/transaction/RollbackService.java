@@ -18,12 +18,15 @@ import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Undoes transactions. Thread-safe. */
@@ -162,6 +165,13 @@ public final class RollbackService {
         return keepsNewer
                 ? command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), Lineage::keepingDrift)))
                 : command;
+    }
+
+    /** The targets at which something that a transaction changed has another value by now. It checks no rights. */
+    public Set<TargetId> changedSince(long index) {
+        return Rollback.of(History.find(index, store), rights.targets()).conflicts().stream()
+                .map(Place::target)
+                .collect(Collectors.toSet());
     }
 
     /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */

@@ -147,7 +147,8 @@ public record ChangeRequestResource(
         all.addAll(notices.warnings());
         return summary.withChanges(changes)
                 .withMayCommit(isApproved && obstacle.isEmpty())
-                .withEditGroups(EditGroups.ofMany(changes))
+                .withEditGroups(
+                        EditGroups.ofMany(changes, sets.changes().sentences()).groups())
                 .withWarnings(nullIfEmpty(all))
                 .withNotInEffect(TransactionJson.notInEffect(notices))
                 .withTransaction(transaction(principal, view.request()).orElse(null));

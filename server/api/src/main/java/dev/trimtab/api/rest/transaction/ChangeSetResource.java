@@ -35,6 +35,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -105,8 +106,16 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
     }
 
     public ReviewDto review(Call<?> call) {
-        Principal principal = call.principal();
-        Review review = sets.review(principal, call.param("id"));
+        Review review = sets.review(call.principal(), call.param("id"));
+        EditGroups groups = EditGroups.ifShorter(
+                each(
+                        new TreeMap<>(review.preview().changes()).entrySet(),
+                        one -> TransactionJson.change(one.getKey(), one.getValue())),
+                changes.sentences());
+        return checked(call.principal(), review).withGroups(groups.groups()).withSummary(groups.summary());
+    }
+
+    private ReviewDto checked(Principal principal, Review review) {
         if (!review.mistakes().isEmpty()) {
             return ChangeSetJson.review(review, List.of(), review.preview().notices());
         }

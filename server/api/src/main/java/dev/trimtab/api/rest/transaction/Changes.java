@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.contract.Dto;
 import dev.trimtab.contract.common.ApiAllocatedDto;
 import dev.trimtab.contract.common.ApiChangeDto;
@@ -32,6 +33,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.Expansion;
@@ -69,6 +71,7 @@ public final class Changes {
     private final BackendService backends;
     private final TransactionJson json;
     private final RestSettings settings;
+    private final Targets present;
 
     public Changes(
             Kernel kernel,
@@ -82,6 +85,11 @@ public final class Changes {
         this.backends = backends;
         this.json = json;
         this.settings = settings;
+        this.present = kernel.targets();
+    }
+
+    EditSentences sentences() {
+        return new EditSentences(present, new Hints(reads));
     }
 
     public WriteOptions options(Call<?> call) {
@@ -224,6 +232,20 @@ public final class Changes {
         return outcome(call.ctx(), call.principal(), result, options, locate(call.ctx(), result), withEdits);
     }
 
+    /** The answer to a dry run that a feature has made, with its equal edits in groups. */
+    public ApiChangeDto preview(Call<?> call, CommitResult tried) {
+        return grouped(answerOf(call, tried, options(call).forDryRun(), true));
+    }
+
+    /** With groups also for a few targets. */
+    ApiChangeDto grouped(ApiChangeDto answer) {
+        if (answer.groups() != null) {
+            return answer;
+        }
+        EditGroups groups = EditGroups.of(answer.targets(), sentences());
+        return answer.withGroups(groups.groups()).withSummary(groups.summary());
+    }
+
     public static void send(Context ctx, Dto answer) {
         ctx.contentType(Media.JSON.type()).result(Json.bytes(answer.toJson()));
     }
@@ -270,9 +292,11 @@ public final class Changes {
                         result.allocated(),
                         one -> new ApiAllocatedDto(
                                 one.target().value(), one.path().toString(), one.value()))));
+        EditGroups groups = options.dryRun() ? EditGroups.ofMany(targets, sentences()) : EditGroups.NONE;
         return options.dryRun()
                 ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
-                        .withGroups(EditGroups.ofMany(targets))
+                        .withGroups(groups.groups())
+                        .withSummary(groups.summary())
                         .withNotInEffect(TransactionJson.notInEffect(result.notices()))
                         .withObjections(TransactionJson.objections(result.objections()))
                         .withTransfers(TransactionJson.transfers(result.notices()))

@@ -1,85 +1,78 @@
 package dev.trimtab.api.rest.transaction;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Groups the edits of many targets that differ only in the keys of their paths. */
-final class EditGroups {
+/**
+ * The edits of many targets, grouped where they differ only in the keys of their paths.
+ *
+ * @param groups the largest first; null if there is more to show than edits: a migration, or a change of owners
+ * @param summary the whole change in one sentence; null without groups
+ */
+record EditGroups(
+        @Nullable List<ApiEditGroupDto> groups, @Nullable String summary) {
+    static final EditGroups NONE = new EditGroups(null, null);
     private static final int UNGROUPED_MAX = 10;
 
-    private EditGroups() {}
-
-    /** Null also for a few targets. */
-    static @Nullable List<ApiEditGroupDto> ofMany(List<ApiTargetChangeDto> targets) {
-        return targets.size() > UNGROUPED_MAX ? of(targets) : null;
+    /** {@link #NONE} for a few targets. */
+    static EditGroups ofMany(List<ApiTargetChangeDto> targets, EditSentences sentences) {
+        return targets.size() > UNGROUPED_MAX ? of(targets, sentences) : NONE;
     }
 
-    /** The largest group first. Null if there is more to show than edits: a migration, or a change of owners. */
-    static @Nullable List<ApiEditGroupDto> of(List<ApiTargetChangeDto> targets) {
-        Map<ApiEditDto, Group> groups = new LinkedHashMap<>();
+    /** {@link #NONE} unless several targets change, and the groups are much shorter than the edits. */
+    static EditGroups ifShorter(List<ApiTargetChangeDto> targets, EditSentences sentences) {
+        EditGroups all = targets.size() > 1 ? of(targets, sentences) : NONE;
+        int edits = targets.stream()
+                .mapToInt(target -> target.editsOrEmpty().size())
+                .sum();
+        return all.groups != null && 2 * all.groups.size() <= edits ? all : NONE;
+    }
+
+    /** A container that comes or goes with its only member is grouped with the edits of that member. */
+    private static ApiEditDto innermost(ApiEditDto edit) {
+        JsonNode side = edit.before() == null ? edit.after() : edit.after() == null ? edit.before() : null;
+        if (side == null || edit.path().endsWith("]")) {
+            return edit;
+        }
+        JsonNode value = EditGroup.parsed(side);
+        if (!value.isObject() || value.size() != 1) {
+            return edit;
+        }
+        Map.Entry<String, JsonNode> only = value.properties().iterator().next();
+        String name = only.getKey().substring(only.getKey().indexOf(':') + 1);
+        var inner = new ApiEditDto(Path.parse(edit.path()).child(name).toString()).withService(edit.service());
+        JsonNode raw = Dtos.raw(only.getValue().toString());
+        return innermost(edit.before() == null ? inner.withAfter(raw) : inner.withBefore(raw));
+    }
+
+    static EditGroups of(List<ApiTargetChangeDto> targets, EditSentences sentences) {
+        Map<List<Object>, EditGroup> groups = new LinkedHashMap<>();
+        int row = 0;
         for (ApiTargetChangeDto target : targets) {
             if (target.migrated() != null || target.editsOrEmpty().isEmpty()) {
-                return null;
+                return NONE;
             }
             for (ApiEditDto edit : target.editsOrEmpty()) {
-                Path path = Path.parse(edit.path());
-                var kind = new ApiEditDto(withoutKeys(path), edit.before(), edit.after(), null, edit.service());
-                groups.computeIfAbsent(kind, _ -> new Group(edit, path)).add(target.target(), path);
+                var one = new EditGroup(target.target(), innermost(edit), row++);
+                groups.merge(one.kind(), one, EditGroup::add);
             }
         }
-        return groups.values().stream()
-                .map(Group::dto)
-                .sorted(Comparator.comparingInt(ApiEditGroupDto::count).reversed())
+        List<EditGroup> sorted = groups.values().stream()
+                .sorted(Comparator.comparingInt(EditGroup::count).reversed())
                 .toList();
-    }
-
-    private static String withoutKeys(Path path) {
-        return path.elements().stream().map(PathElement::name).collect(Collectors.joining("/"));
-    }
-
-    private static final class Group {
-        private final ApiEditDto first;
-        private final List<PathElement> pattern;
-        private final Set<String> targets = new LinkedHashSet<>();
-        private int count;
-
-        Group(ApiEditDto first, Path path) {
-            this.first = first;
-            this.pattern = new ArrayList<>(path.elements());
-        }
-
-        /** A key in which the edits differ becomes a wildcard. */
-        void add(String target, Path path) {
-            count++;
-            targets.add(target);
-            for (int i = 0; i < pattern.size(); i++) {
-                Map<String, String> keys = new TreeMap<>(pattern.get(i).keys());
-                path.elements()
-                        .get(i)
-                        .keys()
-                        .forEach((name, value) ->
-                                keys.merge(name, value, (one, other) -> one.equals(other) ? one : PathElement.ANY));
-                pattern.set(i, new PathElement(pattern.get(i).name(), keys));
-            }
-        }
-
-        ApiEditGroupDto dto() {
-            var edit =
-                    new ApiEditDto(new Path(pattern).toString(), first.before(), first.after(), null, first.service());
-            return new ApiEditGroupDto(edit, count, List.copyOf(targets));
-        }
+        return new EditGroups(
+                sorted.stream()
+                        .map(group -> group.dto().withSummary(sentences.of(group)))
+                        .toList(),
+                sorted.isEmpty() ? null : sentences.title(sorted));
     }
 }

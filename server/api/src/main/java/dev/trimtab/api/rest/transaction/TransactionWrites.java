@@ -54,7 +54,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         ApiChangeDto answer = changes.outcome(
                 call.ctx(), call.principal(), result, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
-            answer = answer.withGroups(EditGroups.of(answer.targets())).withMatched(request.matched());
+            answer = changes.grouped(answer).withMatched(request.matched());
         }
         List<String> warnings = Stream.concat(request.warnings().stream(), answer.warningsOrEmpty().stream())
                 .toList();

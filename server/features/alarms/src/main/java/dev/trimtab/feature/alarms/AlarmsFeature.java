@@ -21,6 +21,7 @@ import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.alarms.compliance.ComplianceAlarms;
 import dev.trimtab.feature.alarms.compliance.ComplianceResource;
+import dev.trimtab.feature.alarms.compliance.ComplianceWarnings;
 import dev.trimtab.feature.alarms.compliance.Violations;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
@@ -176,12 +177,14 @@ public final class AlarmsFeature implements Feature {
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(new SettingsCheck(
-                section,
-                kernel.models(),
-                kernel.authorizer(),
-                logins,
-                () -> Sources.types(sources.get()).keySet()));
+        return List.of(
+                new SettingsCheck(
+                        section,
+                        kernel.models(),
+                        kernel.authorizer(),
+                        logins,
+                        () -> Sources.types(sources.get()).keySet()),
+                new ComplianceWarnings(kernel.reads(), () -> configured().compliance(), kernel.clock()));
     }
 
     @Override

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.admission.SnapshotChange;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.Finding;
@@ -15,13 +17,20 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.feature.alarms.compliance.ComplianceAlarms;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
+import dev.trimtab.feature.alarms.compliance.ComplianceWarnings;
 import dev.trimtab.feature.alarms.compliance.Violations;
+import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.alarms.source.SubscriptionAlarms;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +94,41 @@ class ComplianceTest {
         await().until(() ->
                 !isRaised() && rest.store.records("alarms/compliance/").isEmpty());
         assertThat(rest.get(REPORT).json().path("rows")).isEmpty();
+    }
+
+    @Test
+    void dryRunWarnsOfNewViolationsThoseWhoMayReadTheRule() {
+        save("checked", "qci != 9");
+
+        assertThat(rest.put(CLASS + "voice?dry-run", "{'qci': 3}")
+                        .json()
+                        .path("warnings")
+                        .toString())
+                .isEqualTo(
+                        "[\"this would break the compliance rule qci at /traffic-class[traffic-class-id=voice] of acme\"]");
+        assertThat(rest.put(CLASS + "voice?dry-run", "{'qci': 9}").text()).doesNotContain("compliance");
+        assertThat(rest.put(CLASS + "video?dry-run", "{'qci': 3}").text())
+                .as("violated before")
+                .doesNotContain("compliance");
+        var rule = List.of(
+                new ComplianceRule("qci", new Selection("", Set.of("acme")), "/traffic-class", "qci != 9", "", false));
+        Kernel kernel = rest.platform.kernel();
+        var before = kernel.targets().require(new TargetId("acme")).snapshot();
+        rest.put(CLASS + "voice", "{'qci': 3}");
+        var change = List.of(new SnapshotChange(
+                before, kernel.targets().require(before.target()).snapshot()));
+        var admin = new Principal("admin", Set.of("administrator"), "test");
+        var warnings = new ComplianceWarnings(kernel.reads(), () -> rule, InstantSource.fixed(Instant.EPOCH));
+        assertThat(warnings.breaches(admin, change)).hasSize(1);
+        assertThat(warnings.breaches(new Principal("reader", Set.of("reader"), "test"), change))
+                .isEmpty();
+        var minutes = new AtomicInteger();
+        assertThat(new ComplianceWarnings(
+                                kernel.reads(),
+                                () -> rule,
+                                () -> Instant.ofEpochSecond(60L * minutes.incrementAndGet()))
+                        .breaches(admin, change))
+                .containsExactly("there was no time to check all targets against the compliance rules qci");
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -90,7 +91,7 @@ abstract class OnTargets implements Subject {
                 boolean isDue = !updated.contains(name);
                 if (!hasChange
                         && (poll.order().hasOtherValues(name, view)
-                                || (isDue && poll.superseded().contains(name)))) {
+                                || (isDue ? poll.superseded().contains(name) : keepsNewer(name)))) {
                     hold = NEWER;
                 } else if (isDue && deselected.contains(name)) {
                     hold = DESELECTED;
@@ -114,6 +115,10 @@ abstract class OnTargets implements Subject {
             });
         });
         return all;
+    }
+
+    private boolean keepsNewer(String member) {
+        return poll.order().undo() != null && poll.rollout().skipped().containsKey(member);
     }
 
     private boolean hasDrifted(String member, TargetId target) {
@@ -254,8 +259,36 @@ abstract class OnTargets implements Subject {
 
     @Override
     public Result goBack(long transaction, String comment, ObjectNode answer) {
-        Rollout rollout = poll.rollout();
         commits().settle(commitId(poll.instance()), transaction, _ -> true);
+        return commit(List.of(), transaction, comment, noteUndone(transaction, answer));
+    }
+
+    /** The transaction comes from the order, since an edited workflow could name any. */
+    @Override
+    public Result undo(int wave, String comment, ObjectNode answer) {
+        Order.Undo undo = poll.order().undo();
+        if (undo == null || wave < 1 || wave > undo.transactions().size()) {
+            return Subject.super.undo(wave, comment, answer);
+        }
+        long transaction = undo.transactions().get(wave - 1);
+        Map<String, Rollout.Skip> kept = new TreeMap<>(poll.rollout().skipped());
+        poll.kernel()
+                .transactions()
+                .rollbacks()
+                .changedSince(transaction)
+                .forEach(target -> kept.put(target.value(), Rollout.Skip.HELD));
+        noteUndone(transaction, answer).set("skipped", Rollout.JSON.valueToTree(kept));
+        answer.set("transactions", Rollout.JSON.valueToTree(poll.rollout().made()));
+        return new StepFunction.Commit(
+                new Effect.Change(
+                        List.of(), JsonNodeFactory.instance.objectNode(), comment, transaction, undo.keepsNewer()),
+                answer,
+                true,
+                Objects.requireNonNull(poll.order().author()).principal());
+    }
+
+    private ObjectNode noteUndone(long transaction, ObjectNode answer) {
+        Rollout rollout = poll.rollout();
         answer.put(
                 "lastForward",
                 rollout.lastForward() > 0 || rollout.made().isEmpty()
@@ -264,7 +297,7 @@ abstract class OnTargets implements Subject {
         answer.withArray("undone")
                 .addAll(Rollout.JSON.<ArrayNode>valueToTree(rollout.undone()))
                 .add(transaction);
-        return commit(List.of(), transaction, comment, answer);
+        return answer;
     }
 
     Result commit(List<Effect.Write> writes, String comment, ObjectNode answer) {

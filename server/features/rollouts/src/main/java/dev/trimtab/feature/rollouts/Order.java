@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -49,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * @param operations of a change
  * @param template null for a change
  * @param condition in jq, that must hold at each place's {@code health}; null for none
+ * @param waves null if the policy divides the members
+ * @param undo null unless it takes another rollout back
  */
 record Order(
         String title,
@@ -59,7 +62,9 @@ record Order(
         Map<String, Place> places,
         List<Operation> operations,
         @Nullable Template template,
-        @Nullable String condition) {
+        @Nullable String condition,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Rollout.Wave> waves,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undo undo) {
     /** Who has asked for it, with the groups that they had then. */
     record Author(
             String subject,
@@ -122,7 +127,21 @@ record Order(
 
     record Template(String service, String text) {}
 
+    /**
+     * @param transactions one for each wave, the newest first
+     * @param keepsNewer whether values that have changed since stay; if not, they refuse the wave
+     */
+    record Undo(String rollout, List<Long> transactions, boolean keepsNewer) {}
+
+    Order in(List<Rollout.Wave> fixed) {
+        return new Order(
+                title, author, comment, policyName, policy, places, operations, template, condition, fixed, undo);
+    }
+
     Rollout.Kind kind() {
+        if (undo != null) {
+            return Rollout.Kind.UNDO;
+        }
         return template == null ? Rollout.Kind.CHANGE : Rollout.Kind.TEMPLATE;
     }
 
@@ -159,7 +178,8 @@ record Order(
                     name,
                     place.startingAt(new Start(target.snapshot().revision().value(), hash(name, target))));
         });
-        return new Order(title, author, comment, policyName, policy, started, operations, template, condition);
+        return new Order(
+                title, author, comment, policyName, policy, started, operations, template, condition, waves, undo);
     }
 
     /** Whether the nodes that are written at a member are no longer as they were at the start. */
@@ -244,6 +264,8 @@ record Order(
                 Maps.transformValues(places, place -> place.startingAt(null)),
                 List.of(),
                 template,
-                null);
+                null,
+                null,
+                undo);
     }
 }

@@ -145,6 +145,8 @@ record Orders(Kernel kernel, Subjects subjects) {
                 places,
                 operations,
                 template,
+                null,
+                null,
                 null);
     }
 
@@ -198,7 +200,9 @@ record Orders(Kernel kernel, Subjects subjects) {
                 places,
                 List.of(update),
                 null,
-                condition);
+                condition,
+                null,
+                null);
         if (!places.isEmpty()) {
             tryOut(call.principal(), order.writes(places.keySet()));
         }
@@ -237,7 +241,7 @@ record Orders(Kernel kernel, Subjects subjects) {
     }
 
     /** A wave waits for a lock or an approval. Nothing else may be in the way. */
-    private static void requireCanGoOut(CommitResult result) {
+    static void requireCanGoOut(CommitResult result) {
         result.objections().stream()
                 .filter(one -> one.check() != Check.LOCK && one.check() != Check.APPROVAL)
                 .findFirst()

@@ -22,6 +22,10 @@ final class Planner {
 
     /** A share takes members that can be updated first, so that an early wave tests something. */
     static Rollout plan(Rollout rollout, Subject subject) {
+        return plan(rollout, subject, subject.policy().waves());
+    }
+
+    static Rollout plan(Rollout rollout, Subject subject, List<Policy.WaveRule> rules) {
         Set<Member> left = subject.members().stream()
                 .sorted(Comparator.comparing(member -> member.skip().isPresent() || member.hasChange()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -31,10 +35,10 @@ final class Planner {
         }
         int all = left.size();
         List<Rollout.Wave> waves = new ArrayList<>();
-        for (Policy.WaveRule rule : subject.policy().waves()) {
+        for (Policy.WaveRule rule : rules) {
             List<Member> members = rule.group().isEmpty()
                     ? left.stream()
-                            .limit(Math.ceilDiv(all * rule.percent(), PERCENT))
+                            .limit(Math.max(rule.count(), Math.ceilDiv(all * rule.percent(), PERCENT)))
                             .toList()
                     : left.stream().filter(subject.group(rule.group())).toList();
             members.forEach(left::remove);

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Splitter;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +23,32 @@ record Policy(JsonNode entry) {
     private static final int READY_TIMEOUT_SECONDS = 600;
     private static final int DAYS_OF_WEEK = 7;
 
-    /** The members of a group or a selector, or else a share of all. */
-    record WaveRule(String name, String group, int percent) {}
+    private static final int WAVES_MAX = 20;
+
+    /** The members of a group or a selector, or else a share of all, or else a number of them. */
+    record WaveRule(String name, String group, int percent, int count) {
+        WaveRule(String name, String group, int percent) {
+            this(name, group, percent, 0);
+        }
+    }
+
+    /** Reads sizes such as {@code 1,25%}. */
+    static List<WaveRule> waves(String sizes) {
+        List<String> all = Splitter.on(',').trimResults().splitToList(sizes);
+        if (all.size() > WAVES_MAX || !all.stream().allMatch(size -> size.matches("[1-9]\\d{0,5}|([1-9]\\d?|100)%"))) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "'waves' takes up to " + WAVES_MAX
+                                    + " sizes, each a number of targets or a share, as in 1,25%")
+                    .asException();
+        }
+        return all.stream()
+                .map(size -> size.endsWith("%")
+                        ? new WaveRule(size, "", Integer.parseInt(size.replace("%", "")))
+                        : new WaveRule(
+                                size + (size.equals("1") ? " target" : " targets"), "", 0, Integer.parseInt(size)))
+                .toList();
+    }
 
     List<WaveRule> waves() {
         return entry.isMissingNode()

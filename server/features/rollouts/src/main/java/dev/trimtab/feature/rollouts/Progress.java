@@ -97,11 +97,26 @@ public final class Progress {
     static boolean isRollout(Instance instance) {
         return instance.workflow().equals(Rollouts.WORKFLOW)
                 || instance.workflow().equals(Rollouts.OF_CHANGES)
+                || instance.workflow().equals(Rollouts.OF_UNDOS)
                 || instance.state().context().has("wavesStored");
     }
 
     boolean isOfBundle() {
         return instance.workflow().equals(Rollouts.WORKFLOW);
+    }
+
+    /** The id of the rollout that it undoes; empty for none. */
+    String undoes() {
+        return instance.state().input().path("undoes").asText();
+    }
+
+    /** A bundle's undo is a rollout of the earlier version instead. */
+    private boolean undoesTransactions() {
+        return instance.workflow().equals(Rollouts.OF_UNDOS);
+    }
+
+    private boolean takesBack() {
+        return instance.state().undoing() || undoesTransactions();
     }
 
     /** What is rolled out. */
@@ -137,6 +152,9 @@ public final class Progress {
     }
 
     public Status status() {
+        if (undoesTransactions() && instance.state().status().isEnd()) {
+            return isFinished() ? Status.COMPLETED : Status.ABORTED;
+        }
         return switch (instance.state().status()) {
             case RUNNING -> {
                 if (instance.pause() != null) {
@@ -208,11 +226,22 @@ public final class Progress {
                 members.add(
                         failure == null
                                 ? member(name, standing(rollout, status, name, live), live)
-                                : new Row(name, Standing.FAILED, failure, live == null ? null : live.cluster()));
+                                : new Row(
+                                        name,
+                                        Standing.FAILED,
+                                        withPresentReason(failure, live),
+                                        live == null ? null : live.cluster()));
             }
             waves.add(new Wave(wave.name(), status, members));
         }
         return waves;
+    }
+
+    /** A member that the rollback has not mended may need something else by now, such as the deletion of a pod. */
+    private String withPresentReason(String failure, @Nullable Member live) {
+        return live == null || !instance.state().undoing() || live.isReady() || failure.contains(live.reason())
+                ? failure
+                : (failure.isEmpty() ? "" : failure + "; now: ") + live.reason();
     }
 
     private WaveStatus status(Rollout rollout, int wave) {
@@ -267,14 +296,14 @@ public final class Progress {
         if (skipped != null) {
             return standing(live == null ? skipped : live.skip().orElse(skipped));
         }
-        if (instance.state().undoing() && live != null && live.mayRunChange() && !live.hasChange()) {
+        if (takesBack() && live != null && live.mayRunChange() && !live.hasChange()) {
             return switch (live.health()) {
                 case "unknown" -> Standing.ABSENT;
                 case "failed" -> Standing.UNHEALTHY;
                 default -> Standing.UPDATING;
             };
         }
-        if (!instance.state().undoing()) {
+        if (!takesBack()) {
             return Standing.REPLACED;
         }
         boolean isDown = live != null && !live.isReady() && !live.isAbsent() && status() == Status.FAILED;

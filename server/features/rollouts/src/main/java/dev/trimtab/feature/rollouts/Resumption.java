@@ -74,6 +74,10 @@ public record Resumption(
                 });
     }
 
+    Rollouts.Request request() {
+        return new Rollouts.Request(target, deployment, version, downgrade);
+    }
+
     JsonNode json() {
         return Rollout.JSON.valueToTree(this);
     }

@@ -72,7 +72,9 @@ public record Rollout(
     /** What is rolled out, if it is no bundle. */
     public enum Kind {
         CHANGE,
-        TEMPLATE
+        TEMPLATE,
+        /** Its waves take those of another rollout back. Its first transactions are the other's. */
+        UNDO
     }
 
     /** Its {@code clusters} are the names of its members, whatever they are. */
@@ -100,11 +102,13 @@ public record Rollout(
 
     static Rollout ofVersion(
             String target, Deployment deployment, String version, boolean downgrade, List<Source> sources) {
-        return begin(null, target, deployment.name(), version, deployment.version(), downgrade, sources);
+        return begin(null, target, deployment.name(), version, deployment.version(), downgrade, sources, List.of());
     }
 
     static Rollout ofOrder(Order order) {
-        return begin(order.kind(), TargetId.SYSTEM.value(), order.title(), "", "", false, List.of());
+        List<Long> toUndo =
+                order.undo() == null ? List.of() : order.undo().transactions().reversed();
+        return begin(order.kind(), TargetId.SYSTEM.value(), order.title(), "", "", false, List.of(), toUndo);
     }
 
     private static Rollout begin(
@@ -114,7 +118,8 @@ public record Rollout(
             String version,
             String from,
             boolean downgrade,
-            List<Source> sources) {
+            List<Source> sources,
+            List<Long> transactions) {
         return new Rollout(
                 target,
                 name,
@@ -135,7 +140,7 @@ public record Rollout(
                 List.of(),
                 null,
                 0,
-                List.of(),
+                transactions,
                 0,
                 List.of(),
                 List.of());
@@ -177,6 +182,20 @@ public record Rollout(
                 .toList();
     }
 
+    /** Its transactions that have brought the change, and that it has not taken back; the oldest first. */
+    List<Long> inEffect() {
+        return made().stream()
+                .filter(index -> (lastForward == 0 || index <= lastForward) && !undone.contains(index))
+                .toList();
+    }
+
+    /** The transactions that it has committed itself, the oldest first. */
+    List<Long> own() {
+        return made().stream()
+                .filter(index -> kind != Kind.UNDO || (lastForward > 0 && index > lastForward))
+                .toList();
+    }
+
     /** Empty until the instance has made its plan. */
     public static Optional<Rollout> of(JsonNode context) {
         try {
@@ -199,10 +218,10 @@ public record Rollout(
                 .toList();
     }
 
-    /** The clusters that the waves so far have given the version. */
+    /** The clusters that the waves so far have given the version. An undo leaves out values, but no member. */
     List<String> updated() {
         return clusters(wave).stream()
-                .filter(name -> !skipped.containsKey(name))
+                .filter(name -> kind == Kind.UNDO || !skipped.containsKey(name))
                 .toList();
     }
 }

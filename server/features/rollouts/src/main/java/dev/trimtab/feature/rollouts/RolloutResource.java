@@ -4,6 +4,7 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
+import com.google.common.collect.ListMultimap;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -21,6 +22,8 @@ import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutListDto;
 import dev.trimtab.contract.rollouts.RolloutPauseDto;
 import dev.trimtab.contract.rollouts.RolloutPreviewDto;
+import dev.trimtab.contract.rollouts.RolloutUndoDto;
+import dev.trimtab.contract.rollouts.RolloutUndoPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
@@ -33,7 +36,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /api/v1/rollouts}. */
-record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
+record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi api) {
     private static final int LIMIT_MAX = 1000;
 
     /** The newest first, without their waves. */
@@ -41,9 +44,13 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
         Query query = call.query();
         long limit = query.number("limit", 1, LIMIT_MAX, 100);
         List<Progress> found = rollouts.list(call.principal(), query.text("target"), query.text("deployment"));
+        ListMultimap<String, Progress> undone = undos.byRollout();
         return new RolloutListDto(
                 found.size(),
-                found.stream().limit(limit).map(RolloutResource::summary).toList());
+                found.stream()
+                        .limit(limit)
+                        .map(one -> summary(one, undone.get(one.instance().id())))
+                        .toList());
     }
 
     public RolloutDto start(Call<NewRolloutDto> call) {
@@ -71,17 +78,26 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
         }
         Order order = order(call, tried);
         return new RolloutPreviewDto(
-                each(rollouts.plan(call.principal(), order), wave -> new PlannedWaveDto(wave.name(), wave.clusters())),
-                rollouts.warnings(call.principal(), order));
+                planned(rollouts.plan(call.principal(), order)), rollouts.warnings(call.principal(), order));
+    }
+
+    private static List<PlannedWaveDto> planned(List<Rollout.Wave> waves) {
+        return each(waves, wave -> new PlannedWaveDto(wave.name(), wave.clusters()));
+    }
+
+    private Order divided(Call<?> call, Order order) {
+        return rollouts.divided(call.principal(), order, call.query().text("waves", ""));
     }
 
     private Order order(Call<?> call, TransactionWrites.Tried tried) {
-        return orders.ofChange(
-                call.principal(),
-                Json.read(call.ctx().bodyAsBytes()).path("operations"),
-                tried,
-                call.query().text("policy", ""),
-                call.query().text("comment", tried.request().comment()));
+        return divided(
+                call,
+                orders.ofChange(
+                        call.principal(),
+                        Json.read(call.ctx().bodyAsBytes()).path("operations"),
+                        tried,
+                        call.query().text("policy", ""),
+                        call.query().text("comment", tried.request().comment())));
     }
 
     public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {
@@ -89,18 +105,24 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
         var template = new Order.Template(body.service(), body.template());
         return start(
                 call,
-                () -> orders.ofTemplate(
-                        call.principal(),
-                        template,
-                        call.query().text("policy", ""),
-                        call.query().text("comment", "")));
+                () -> divided(
+                        call,
+                        orders.ofTemplate(
+                                call.principal(),
+                                template,
+                                call.query().text("policy", ""),
+                                call.query().text("comment", ""))));
     }
 
     private RolloutDto start(Call<?> call, Supplier<Order> ordering) {
+        String waves = call.query().text("waves", "");
         String request = api.fingerprints()
                 .keyed()
                 .get()
-                .hashString(call.query().text("policy", "") + " " + call.ctx().body(), StandardCharsets.UTF_8)
+                .hashString(
+                        call.query().text("policy", "") + (waves.isEmpty() ? "" : "/" + waves) + " "
+                                + call.ctx().body(),
+                        StandardCharsets.UTF_8)
                 .toString();
         return started(call, rollouts.start(call.principal(), key(call), request, ordering));
     }
@@ -138,17 +160,29 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
         return whole(call, rollouts.abort(call.principal(), call.param("id"), body.goBackOr(true), body.reason()));
     }
 
+    public RolloutDto undo(Call<?> call) {
+        return started(
+                call,
+                undos.start(call.principal(), call.param("id"), call.query().text("comment", ""), key(call)));
+    }
+
+    public RolloutUndoPreviewDto previewUndo(Call<?> call) {
+        Undos.Plan plan = undos.plan(call.principal(), call.param("id"));
+        return new RolloutUndoPreviewDto(planned(plan.waves()), api.changes().preview(call, plan.tried()));
+    }
+
     private RolloutDto whole(Call<?> call, Progress progress) {
-        return summary(progress)
+        List<Progress> undone = undos.byRollout().get(progress.instance().id());
+        return summary(progress, undone)
                 .withTransactions(nullIfEmpty(rollouts.whole(progress)
                         .rollout()
                         .filter(one -> one.kind() != null)
-                        .map(Rollout::made)
+                        .map(Rollout::own)
                         .orElse(List.of())))
-                .withWaves(each(rollouts.waves(call.principal(), progress), RolloutResource::wave));
+                .withWaves(each(undos.waves(call.principal(), progress, undone), RolloutResource::wave));
     }
 
-    private static RolloutDto summary(Progress progress) {
+    private static RolloutDto summary(Progress progress, List<Progress> undos) {
         Instance instance = progress.instance();
         Instance.Pause pause = instance.pause();
         return new RolloutDto(
@@ -162,13 +196,23 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
                         progress.rollout().map(Rollout::wave).orElse(0),
                         progress.rollout().map(one -> one.waves().size()).orElse(0))
                 .withEnded(instance.ended())
+                .withUndoes(nullIfEmpty(progress.undoes()))
+                .withUndo(undos.isEmpty() ? null : dto(undos.getLast()))
                 .withTitle(progress.title())
-                .withKind(progress.isOfBundle() ? "bundle" : instance.key().isEmpty() ? "change" : "template")
+                .withKind(
+                        progress.isOfBundle()
+                                ? "bundle"
+                                : instance.key().isEmpty() || !progress.undoes().isEmpty() ? "change" : "template")
                 .withFromVersion(
                         nullIfEmpty(progress.rollout().map(Rollout::from).orElse("")))
                 .withMessage(progress.message().orElse(null))
                 .withWaiting(WorkflowJson.waiting(instance))
                 .withPause(pause == null ? null : new RolloutPauseDto(pause.by(), pause.reason(), pause.since()));
+    }
+
+    private static RolloutUndoDto dto(Progress undo) {
+        Instance instance = undo.instance();
+        return new RolloutUndoDto(instance.id(), word(undo.status()), instance.by(), instance.started());
     }
 
     private static RolloutWaveDto wave(Progress.Wave wave) {

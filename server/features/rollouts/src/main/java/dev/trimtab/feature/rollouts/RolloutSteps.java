@@ -74,6 +74,7 @@ public final class RolloutSteps {
                 "rollout.go-back",
                 new Signature(List.of("rollout"), List.of("transaction")),
                 polled.apply(RolloutSteps::goBack));
+        library.add("rollout.undo-wave", Signature.of("rollout", "wave"), polled.apply(RolloutSteps::undoWave));
         library.add("rollout.await-back", ofRollout, polled.apply(RolloutSteps::awaitBack));
     }
 
@@ -118,6 +119,14 @@ public final class RolloutSteps {
                 "joined",
                 Rollout.JSON.valueToTree(
                         names.stream().filter(rollout.skipped()::containsKey).toList()));
+        return subject.start(
+                started,
+                "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names),
+                noteHealth(answer, started));
+    }
+
+    /** Notes the members that are absent or not ready before their wave. */
+    private ObjectNode noteHealth(ObjectNode answer, List<Member> started) {
         answer.set(
                 "absent",
                 Rollout.JSON.valueToTree(names(Stream.concat(subject.members(rollout.absent()), started.stream())
@@ -129,8 +138,7 @@ public final class RolloutSteps {
                     Rollout.JSON.valueToTree(Stream.concat(rollout.unready().stream(), unready.stream())
                             .toList()));
         }
-        return subject.start(
-                started, "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names), answer);
+        return answer;
     }
 
     private void compare(Collection<String> due) {
@@ -390,15 +398,25 @@ public final class RolloutSteps {
 
     private Result goBack() throws ProblemException {
         if (rollout.isFinished()) {
-            throw problem("the rollout has finished; to go back, "
-                    + (rollout.kind() == null
-                            ? "start a rollout of " + rollout.from() + " as a downgrade"
-                            : "roll out what was there before"));
+            throw problem("the rollout has finished; to go back, run 'trimtab rollouts undo " + call.instance() + "'");
         }
         return subject.goBack(
                 call.arguments().path("transaction").asLong(),
                 "Going back from " + subject.title(),
                 JsonNodeFactory.instance.objectNode());
+    }
+
+    private Result undoWave() {
+        int wave = call.arguments().path("wave").asInt();
+        List<String> due = rollout.clusters(wave).stream()
+                .skip(rollout.clusters(wave - 1).size())
+                .toList();
+        ObjectNode answer =
+                JsonNodeFactory.instance.objectNode().put("wave", wave).put(Progress.WENT_BACK, false);
+        return subject.undo(
+                wave,
+                "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title(),
+                noteHealth(answer, subject.members(due).toList()));
     }
 
     /** It has not gone back while a member that answers may still have the change. One that has only just ceased to answer is waited for. */

@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -21,6 +22,7 @@ import dev.trimtab.workflow.runtime.InstanceStarter;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rollouts {
     public static final String WORKFLOW = "rollout";
     static final String OF_CHANGES = "change-rollout";
+    static final String OF_UNDOS = "undo-rollout";
 
     private final Workflows workflows;
     private final ReadService reads;
@@ -60,6 +63,11 @@ public final class Rollouts {
      * @throws FailureException if the model would refuse the version on a cluster, or another rollout is under way
      */
     public Optional<Progress> start(Principal principal, Request request, @Nullable String key) {
+        return start(principal, request, key, Map.of());
+    }
+
+    /** The same with more members in the instance's input. */
+    Optional<Progress> start(Principal principal, Request request, @Nullable String key, Map<String, Object> more) {
         workflows.starter().requireStartable(principal, WORKFLOW);
         if (key == null || !workflows.starter().hasStarted(principal, key)) {
             List<Progress> open = list(principal, request.target(), request.deployment()).stream()
@@ -74,7 +82,7 @@ public final class Rollouts {
                             .asException();
                 }
             }
-            validate(principal, request);
+            var _ = validate(principal, request);
             open.forEach(earlier -> workflows
                     .steering()
                     .cancel(
@@ -83,7 +91,8 @@ public final class Rollouts {
                             false,
                             "a rollout of " + request.version() + " takes over"));
         }
-        JsonNode input = Rollout.JSON.valueToTree(request);
+        JsonNode input =
+                Rollout.JSON.<ObjectNode>valueToTree(request).setAll(Rollout.JSON.<ObjectNode>valueToTree(more));
         return (key == null
                         ? Optional.of(workflows.starter().start(principal, WORKFLOW, null, input))
                         : workflows.starter().startOnce(key, principal, WORKFLOW, null, input))
@@ -114,11 +123,14 @@ public final class Rollouts {
                     .put(
                             "service",
                             order.template() == null ? "" : order.template().service());
+            if (order.undo() != null) {
+                input.put("undoes", order.undo().rollout());
+            }
             synchronized (this) { // the order of a rollout that runs is never replaced
                 if (!starter.hasStarted(principal, key)) {
                     requireNoOverlap(order);
                     subjects.orders.put(id, order, false);
-                    starter.startForAuthor(key, principal, OF_CHANGES, input);
+                    starter.startForAuthor(key, principal, order.undo() == null ? OF_CHANGES : OF_UNDOS, input);
                     subjects.supersessions.watch(id, order);
                 }
             }
@@ -127,6 +139,17 @@ public final class Rollouts {
                 .filter(instance ->
                         instance.state().input().path("request").asText().equals(request))
                 .map(Progress::new);
+    }
+
+    /** An order with waves of these sizes; with those of its policy if there are none. */
+    Order divided(Principal principal, Order order, String sizes) {
+        return sizes.isEmpty()
+                ? order
+                : order.in(Planner.plan(
+                                Rollout.ofOrder(order),
+                                subjects.beforeStart(order, reader(principal)),
+                                Policy.waves(sizes))
+                        .waves());
     }
 
     /** The waves that an order would have. */
@@ -162,8 +185,7 @@ public final class Rollouts {
 
     /** Goes on with a rollout of another server, whose configuration has been restored. */
     public Progress resume(Principal principal, Resumption from, boolean isPaused) {
-        ObjectNode input = Rollout.JSON.valueToTree(
-                new Request(from.target(), from.deployment(), from.version(), from.downgrade()));
+        ObjectNode input = Rollout.JSON.valueToTree(from.request());
         input.set("resume", Rollout.JSON.valueToTree(from));
 
         if (isPaused) {
@@ -177,7 +199,7 @@ public final class Rollouts {
     }
 
     /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */
-    private void validate(Principal principal, Request request) {
+    CommitResult validate(Principal principal, Request request) {
         Deployment deployment = deployment(principal, request.target(), request.deployment());
         BundleVersion.plan(ownership, request.target(), deployment, request.version(), request.downgrade());
         VersionChange change = deployment.change();
@@ -185,12 +207,12 @@ public final class Rollouts {
                 .filter(cluster -> cluster.hold() == null)
                 .forEach(cluster -> change.pin(cluster, request.version(), request.downgrade()));
         List<Operation> operations = Configurations.operations(change.effect(""));
-        if (!operations.isEmpty()) {
-            transactions.commit(new Command(principal.as(Source.WORKFLOW), operations).asDryRun());
-        }
+        return operations.isEmpty()
+                ? new CommitResult(0, clock.instant(), Map.of())
+                : transactions.commit(new Command(principal.as(Source.WORKFLOW), operations).asDryRun());
     }
 
-    private Deployment deployment(Principal principal, String target, String name) {
+    Deployment deployment(Principal principal, String target, String name) {
         return new Deployment(reader(principal).apply(target), name, clock.instant());
     }
 
@@ -250,14 +272,7 @@ public final class Rollouts {
     /** A rollout that only waits for skipped clusters does not go back: it stops waiting. */
     public Progress abort(Principal principal, String id, boolean goBack, String reason) {
         Progress progress = require(principal, id);
-        boolean isFinished = progress.isFinished();
-        if (goBack
-                && !isFinished
-                && progress.instance().ended() == null
-                && progress.instance().state().undoing()) {
-            throw Planner.refusal("the rollout is being undone already. Mend what it waits for and resume it,"
-                    + " or abort it with --keep to leave the rest as it is");
-        }
+
         if (!goBack
                 && progress.rollout()
                         .flatMap(rollout ->
@@ -267,6 +282,8 @@ public final class Rollouts {
             throw Planner.refusal("the timer of the last wave would undo it; first run 'trimtab pending confirm "
                     + OnTargets.commitId(id) + "', or abort without --keep");
         }
-        return new Progress(workflows.steering().cancel(principal, id, goBack && !isFinished, reason));
+        return new Progress(workflows
+                .steering()
+                .cancel(principal, id, goBack && !progress.isFinished(), reason, "abort it with --keep"));
     }
 }

@@ -72,6 +72,7 @@ public final class RolloutsFeature implements Feature {
         library.add(new RolloutGuard(orders.kernel().reads()));
         library.add(file("rollout.yaml"));
         library.add(file("change-rollout.yaml"));
+        library.add(file("undo-rollout.yaml"));
         library.succeed(FIRST_ROLLING_CHANGE, file("rolling-change.yaml"));
     }
 
@@ -110,7 +111,7 @@ public final class RolloutsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Router routes = api.routes();
-        var rollouts = new RolloutResource(all, orders, api);
+        var rollouts = new RolloutResource(all, orders, new Undos(orders.kernel(), workflows, all, subjects), api);
         routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
         routes.answer(RolloutsApi.START_CHANGE_ROLLOUT, rollouts::startChange);
@@ -120,6 +121,8 @@ public final class RolloutsFeature implements Feature {
         routes.answer(RolloutsApi.PAUSE_ROLLOUT, rollouts::pause);
         routes.answer(RolloutsApi.RESUME_ROLLOUT, rollouts::resume);
         routes.answer(RolloutsApi.ABORT_ROLLOUT, rollouts::abort);
+        routes.answer(RolloutsApi.UNDO_ROLLOUT, rollouts::undo);
+        routes.answer(RolloutsApi.PREVIEW_ROLLOUT_UNDO, rollouts::previewUndo);
     }
 
     @Override

@@ -81,6 +81,11 @@ interface Subject {
     /** Takes the change back: that of all waves, or that of one wave's transaction. */
     Result goBack(long transaction, String comment, ObjectNode answer);
 
+    /** Takes back one wave of another rollout. */
+    default Result undo(int wave, String comment, ObjectNode answer) {
+        throw Planner.refusal("this rollout undoes no other one");
+    }
+
     /** A poll reads every member, so many are polled less often. */
     Duration pollInterval();
 }

@@ -86,7 +86,9 @@ final class Subjects {
     }
 
     Rollout plan(Order order, Function<String, VisibleTarget> reader) {
-        return Planner.plan(Rollout.ofOrder(order), beforeStart(order, reader));
+        return order.waves() == null
+                ? Planner.plan(Rollout.ofOrder(order), beforeStart(order, reader))
+                : Rollout.ofOrder(order).at(order.waves(), 0, Map.of(), Map.of());
     }
 
     Subject beforeStart(Order order, Function<String, VisibleTarget> reader) {

@@ -70,8 +70,6 @@ public record ComplianceResource(
     }
 
     private Stream<ComplianceRule> visible(Call<?> call) {
-        return kernel.reads().find(call.principal(), Action.READ, TargetId.SYSTEM).stream()
-                .flatMap(system ->
-                        rules.get().stream().filter(rule -> system.visibility().seesAllOf(rule.entry())));
+        return ComplianceRule.visibleTo(call.principal(), kernel.reads(), rules.get()).stream();
     }
 }

@@ -1,8 +1,11 @@
 package dev.trimtab.feature.alarms.compliance;
 
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.AnswerSource;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -10,7 +13,9 @@ import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.RowQuestion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +32,16 @@ public record ComplianceRule(
 
     public ComplianceRule in(TargetLabels labels) {
         return new ComplianceRule(name, selection.in(labels), path, filter, fields, devices);
+    }
+
+    /** Those of some rules that a principal may read. */
+    static List<ComplianceRule> visibleTo(Principal reader, ReadService reads, List<ComplianceRule> rules) {
+        return rules.isEmpty()
+                ? rules
+                : reads.find(reader, Action.READ, TargetId.SYSTEM).stream()
+                        .flatMap(system -> rules.stream()
+                                .filter(rule -> system.visibility().seesAllOf(rule.entry())))
+                        .toList();
     }
 
     /** Its place in {@code system}. */

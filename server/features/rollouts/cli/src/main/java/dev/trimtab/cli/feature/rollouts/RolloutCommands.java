@@ -2,6 +2,7 @@ package dev.trimtab.cli.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.PlannedChange;
@@ -11,8 +12,6 @@ import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.grammar.TopCommand;
-import dev.trimtab.cli.text.ChangeText;
-import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
@@ -22,12 +21,12 @@ import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutPreviewDto;
+import dev.trimtab.contract.rollouts.RolloutUndoPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,15 +40,16 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     }
 
     @Override
-    public List<String> preview(ApiClient api, JsonNode body, String policy) {
+    public List<String> preview(ApiClient api, JsonNode body, RolloutOption.Wanted wanted) {
         RolloutPreviewDto plan = Call.of(RolloutsApi.PREVIEW_CHANGE_ROLLOUT)
                 .rawBody(body)
-                .filter("policy", policy)
+                .filter("policy", wanted.policy())
+                .filter("waves", wanted.waves())
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .send(api);
-        var lines = new Lines();
-        plan.waves().forEach(wave -> lines.add("wave {}: {}", wave.name(), ChangeText.names(wave.targets())));
-        return lines.addEach("warning: {}", plan.warnings()).toList();
+        return RolloutText.waves(plan.waves())
+                .addEach("warning: {}", plan.warnings())
+                .toList();
     }
 
     @Override
@@ -62,6 +62,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
 
     private static int start(ApiClient api, Call<?, RolloutDto> call, RolloutOption.Wanted wanted) {
         ApiRequest request = call.filter("policy", wanted.policy())
+                .filter("waves", wanted.waves())
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .request();
         JsonNode started = new Call<>(call.endpoint(), wanted.options().identified(request)).json(api);
@@ -95,7 +96,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     }
 
     private static void rollouts(Declaration rollouts) {
-        rollouts.describe("Lists, starts, shows, pauses, resumes and aborts rollouts.");
+        rollouts.describe("Lists, starts, shows, pauses, resumes, aborts and undoes rollouts.");
         var target = rollouts.optionalTarget("only those of this target");
         rollouts.prints(_ -> Call.of(RolloutsApi.LIST_ROLLOUTS).filter("target", target.get()), RolloutText::table);
         start(rollouts.verb(
@@ -120,6 +121,58 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var keep = abort.verb.flag("--keep", "leaves every cluster or target as it is");
         abort.sends(
                 id -> Call.of(RolloutsApi.ABORT_ROLLOUT, id).body(new RolloutAbortDto(whyAborted.get(), !keep.get())));
+        undo(rollouts.verb(
+                "undo",
+                "Undoes a finished rollout in waves, the last wave first, and shows the progress. Newer values stay."));
+    }
+
+    private static void undo(Declaration undo) {
+        var id = idOf(undo);
+        var comment = undo.option("--comment TEXT", "the reason for the undo, kept in the history");
+        var dryRun = undo.flag("--dry-run", "prints the waves and the difference; nothing is changed");
+        var yes = undo.flag("-y, --yes", "does not ask for confirmation");
+        var detach = undo.flag("--detach", "returns at once; the undo runs in the server either way");
+        OutputOptions output = undo.output();
+        undo.runs(api -> {
+            if (!output.forPeople() && !yes.get() && !dryRun.get()) {
+                throw new WrongInputException(
+                        "with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
+            }
+            String found = id.apply(api);
+            if (dryRun.get() || output.forPeople()) {
+                JsonNode json = Call.of(RolloutsApi.PREVIEW_ROLLOUT_UNDO, found)
+                        .longerBy(PlannedChange.MANY_TARGETS)
+                        .json(api);
+                var plan = RolloutUndoPreviewDto.of(json);
+                ChangeOutput.warn(undo.terminal(), json.path("change"));
+                output.print(
+                        json,
+                        () -> RolloutText.waves(plan.waves())
+                                .addAll(undo.printer().wouldChange(plan.change()))
+                                .toList());
+                if (dryRun.get()) {
+                    return ChangeOutput.exitCodeOfPlan(json.path("change"));
+                }
+            }
+            if (!yes.get() && !undo.terminal().agrees("Undo this rollout?")) {
+                undo.terminal().err().println("trimtab: nothing was changed");
+                return ExitCode.REFUSED;
+            }
+            var call = Call.of(RolloutsApi.UNDO_ROLLOUT, found)
+                    .filter("comment", comment.get())
+                    .header("Idempotency-Key", UUID.randomUUID().toString())
+                    .longerBy(PlannedChange.MANY_TARGETS);
+            return print(api, call, output, !detach.get());
+        });
+    }
+
+    /** Declares the arguments that name a rollout, and returns how to find its id. */
+    private static Function<ApiClient, String> idOf(Declaration verb) {
+        var name = verb.argument(
+                "ROLLOUT", "the id of a rollout; or a deployment or service, which means its newest rollout");
+        var target =
+                verb.optionOf("-t, --target TARGET", "needed if several targets have such a deployment", String.class);
+        return api -> id(api, name.get(), target.get().orElse(null));
     }
 
     private static void start(Declaration start) {
@@ -141,16 +194,12 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     /** A verb that finds a rollout, sends a request for its id, and shows how it stands. */
     private static final class Action {
         private final Declaration verb;
-        private final Supplier<String> name;
-        private final Supplier<Optional<String>> target;
+        private final Function<ApiClient, String> id;
         private final Supplier<Boolean> follow;
 
         Action(Declaration verb) {
             this.verb = verb;
-            name = verb.argument(
-                    "ROLLOUT", "the id of a rollout; or a deployment or service, which means its newest rollout");
-            target = verb.optionOf(
-                    "-t, --target TARGET", "needed if several targets have such a deployment", String.class);
+            id = idOf(verb);
             follow = verb.flag(
                     "--follow", "shows the progress until the rollout ends; the exit code is 0 only if it succeeds");
         }
@@ -161,8 +210,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
 
         void sends(Function<String, Call<?, RolloutDto>> request) {
             OutputOptions output = verb.output();
-            verb.runs(api ->
-                    print(api, request.apply(id(api, name.get(), target.get().orElse(null))), output, follow.get()));
+            verb.runs(api -> print(api, request.apply(id.apply(api)), output, follow.get()));
         }
     }
 

@@ -1,12 +1,15 @@
 package dev.trimtab.cli.feature.rollouts;
 
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.rollouts.PlannedWaveDto;
 import dev.trimtab.contract.rollouts.RolloutClusterDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutListDto;
 import dev.trimtab.contract.rollouts.RolloutPauseDto;
+import dev.trimtab.contract.rollouts.RolloutUndoDto;
 import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.workflows.WorkflowWaitingDto;
 import java.util.List;
@@ -34,12 +37,29 @@ final class RolloutText {
                     one.target(),
                     one.deployment(),
                     one.version(),
-                    one.status(),
+                    status(one),
                     wave,
                     one.by(),
                     one.started());
         }
         return table.lines();
+    }
+
+    private static String status(RolloutDto rollout) {
+        RolloutUndoDto undo = rollout.undo();
+        if (undo == null) {
+            return rollout.status();
+        }
+        return undo.status().equals("completed") ? "undone" : rollout.status() + ", undo " + undo.status();
+    }
+
+    static Lines waves(List<PlannedWaveDto> waves) {
+        var lines = new Lines();
+        waves.forEach(wave -> lines.add(
+                "wave {}: {}",
+                wave.name(),
+                wave.targets().isEmpty() ? "changes no device" : ChangeText.names(wave.targets())));
+        return lines;
     }
 
     static String title(RolloutDto rollout) {
@@ -100,13 +120,15 @@ final class RolloutText {
     static List<String> details(RolloutDto rollout) {
         Lines lines = new Lines()
                 .add(title(rollout))
-                .add("{}{}", rollout.status(), rollout.message() == null ? "" : ": " + rollout.message())
+                .add("{}{}", status(rollout), rollout.message() == null ? "" : ": " + rollout.message())
                 .addPresent("{}", waiting(rollout));
-        if (Set.of("completed", "catching-up").contains(rollout.status())
-                && !rollout.transactionsOrEmpty().isEmpty()) {
-            lines.add(
-                    "an undo needs 'trimtab undo N' for each wave: {}",
-                    rollout.transactionsOrEmpty().reversed());
+        RolloutUndoDto undo = rollout.undo();
+        if (undo != null) {
+            lines.add("its undo is rollout {}, by {} at {}", undo.id(), undo.by(), undo.started());
+        } else if (rollout.undoes() != null) {
+            lines.add("it undoes rollout {}", rollout.undoes());
+        } else if (Set.of("completed", "catching-up").contains(rollout.status())) {
+            lines.add("to undo it: trimtab rollouts undo {}", rollout.id());
         }
         boolean isOfBundle = isOfBundle(rollout);
         var waves = new Table("wave", "status", isOfBundle ? "clusters" : "targets");
@@ -120,7 +142,9 @@ final class RolloutText {
         for (RolloutWaveDto wave : rollout.wavesOrEmpty()) {
             waves.row(wave.name(), wave.status(), counts(wave));
             for (RolloutClusterDto one : wave.clusters()) {
-                boolean isListed = listsAll || !UNREMARKABLE.contains(one.standing());
+                boolean isStillDown = one.standing().equals("rolled-back")
+                        && !one.healthOr("ready").equals("ready");
+                boolean isListed = listsAll || isStillDown || !UNREMARKABLE.contains(one.standing());
                 if (isListed && !isOfBundle) {
                     clusters.row(one.name(), wave.name(), one.standing(), one.message());
                 } else if (isListed) {

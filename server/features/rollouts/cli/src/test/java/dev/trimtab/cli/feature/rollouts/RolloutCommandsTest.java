@@ -21,6 +21,32 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void undoShowsItsWavesAndStartsOnlyWhenAgreed() throws IOException {
+        try (var server = new ScriptedServer()) {
+            server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
+            server.answer("POST /api/v1/rollouts/a1/undo/preview", 200, """
+    {"waves": [{"name": "rest", "targets": ["b"]}, {"name": "first", "targets": ["a"]}],
+     "change": {"changed": true, "targets": [], "groups": [{"edit": {"path": "/vlans"}, "count": 2, "targets": ["a", "b"],
+       "removed": [30], "summary": "Remove 30 from VLANs on 2 targets"}]}}""");
+            server.answer(
+                    "POST /api/v1/rollouts/a1/undo",
+                    201,
+                    "{\"id\": \"b2\", \"kind\": \"change\", \"undoes\": \"a1\", \"status\": \"completed\"}");
+            Function<String, CommandRun> undo = option ->
+                    new CommandRun.Place(folder).run("rollouts", "undo", "--server", server.url(), "a1", option);
+
+            assertThat(undo.apply("--dry-run"))
+                    .isEqualTo(new CommandRun(
+                            0,
+                            "wave rest: b\nwave first: a\nRemove 30 from VLANs on 2 targets (a, b)\n- /vlans: 30\n",
+                            ""));
+            assertThat(undo.apply("--detach").code()).isNotZero();
+            assertThat(server.lines()).doesNotContain("POST /api/v1/rollouts/a1/undo");
+            assertThat(undo.apply("--yes").out()).contains("it undoes rollout a1");
+        }
+    }
+
+    @Test
     void deploymentsAreCompleted() throws IOException {
         try (var server = new ScriptedServer()) {
             server.answer("GET /api/v1/targets/edge/data?depth=1&path=%2Fdeployment", 200, "[{\"name\": \"web\"}]");

@@ -1,0 +1,195 @@
+package dev.trimtab.api.rest.transaction;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import dev.trimtab.api.rest.model.Hints;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Words groups of edits, with the names that the hints of their models give. For one answer, by one thread. */
+final class EditSentences {
+    private static final int VALUE_MAX = 40;
+    /** The portal's {@code names.ts} has these and those of mobile networks. */
+    private static final Pattern ABBREVIATION = Pattern.compile(
+            "(acl|arp|bfd|bgp|dhcp|dns|dscp|evpn|id|ip|lacp|lldp|mac|mbr|mpls|mtu|nat|ntp|ospf|qci|sim|snmp|ssh|tcp|ttl|udp|url|vlan|vpn|vrf)(s?)");
+
+    private final Targets targets;
+    private final Hints source;
+    private final Map<LoadedModel, Map<String, ObjectNode>> hints = new HashMap<>();
+
+    EditSentences(Targets targets, Hints source) {
+        this.targets = targets;
+        this.source = source;
+    }
+
+    /** Such as "MTU 9000 → 9100 on 48 ports of 12 switches". */
+    String of(EditGroup group) {
+        return sentence(group, true, group.count(), group.targets(), group.before());
+    }
+
+    /** Becomes a comment, which the readers of each target see. So it names no target, and only a change that all of them get. */
+    String title(List<EditGroup> groups) {
+        EditGroup first = groups.getFirst();
+        List<EditGroup> alike = groups.stream()
+                .filter(one -> one.equals(first) || setsTheSame(one, first))
+                .toList();
+        Set<String> all = targetsOf(groups);
+        int count = alike.stream().mapToInt(EditGroup::count).sum();
+        int others = groups.stream().mapToInt(EditGroup::count).sum() - count;
+        if (!targetsOf(alike).equals(all)) {
+            return (count + others) + " changes on " + targets(all);
+        }
+        boolean isOnePlace = alike.stream().allMatch(one -> one.pattern().equals(first.pattern()));
+        return sentence(first, isOnePlace, count, all, alike.size() == 1 ? first.before() : null)
+                + (others == 0 ? "" : ", and " + others + " more change" + (others == 1 ? "" : "s"));
+    }
+
+    private static boolean setsTheSame(EditGroup one, EditGroup other) {
+        JsonNode value = one.node().equals(other.node()) ? one.after() : null;
+        return value != null && value.isValueNode() && value.equals(other.after());
+    }
+
+    private static Set<String> targetsOf(List<EditGroup> groups) {
+        return groups.stream()
+                .flatMap(group -> group.targets().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private String sentence(
+            EditGroup group, boolean isOnePlace, int count, Set<String> where, @Nullable JsonNode before) {
+        LoadedModel model = model(where.iterator().next());
+        Path path = group.pattern();
+        JsonNode after = group.after();
+        boolean isOpen = Optional.ofNullable(model)
+                .flatMap(one -> one.root().descendant(path))
+                .filter(node -> !node.hasSecrets() && !node.isInSecretList())
+                .isPresent();
+        int depth = path.elements().size();
+        int entry = depth;
+        while (entry > 0 && path.elements().get(entry - 1).keys().isEmpty()) {
+            entry--;
+        }
+        String on = targets(where);
+        if (entry > 0) {
+            var list = new Path(path.elements().subList(0, entry));
+            String entries = isOpen && isOnePlace && !list.hasWildcard()
+                    ? name(model, list, false) + " "
+                            + Ascii.truncate(
+                                    String.join(
+                                            ", ",
+                                            list.elements().getLast().keys().values()),
+                                    VALUE_MAX,
+                                    "...")
+                    : count + " " + name(model, list, count != 1);
+            if (entry == depth) {
+                return (after == null ? "Delete " : before == null ? "Add " : "Change ") + entries + " on " + on;
+            }
+            on = entries + " of " + on;
+        }
+        if (!isOpen) {
+            return (after == null ? "Delete " : "Change ") + name(model, path, false) + " on " + on;
+        }
+        return difference(model, path, group.delta(), before, after) + " on " + on;
+    }
+
+    private String difference(
+            @Nullable LoadedModel model,
+            Path path,
+            EditGroup.@Nullable Delta delta,
+            @Nullable JsonNode before,
+            @Nullable JsonNode after) {
+
+        String name = name(model, path, false);
+        if (delta != null) {
+            String added = "Add " + text(delta.added()) + " to " + name;
+            if (delta.removed().isEmpty()) {
+                return added;
+            }
+            return delta.added().isEmpty()
+                    ? "Remove " + text(delta.removed()) + " from " + name
+                    : added + " and remove " + text(delta.removed());
+        }
+        if (after == null) {
+            return "Delete " + name + (before != null && before.isValueNode() ? " " + text(List.of(before)) : "");
+        }
+        if (!after.isValueNode()) {
+            return (before == null ? "Set " : "Change ") + name;
+        }
+        return before == null
+                ? "Set " + name + " to " + text(List.of(after))
+                : name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + " " + text(List.of(before))
+                        + " → " + text(List.of(after));
+    }
+
+    private static String text(Collection<JsonNode> values) {
+        return values.stream()
+                .map(value -> value.asText().matches("\\S+") ? value.asText() : value.toString())
+                .map(value -> Ascii.truncate(value, VALUE_MAX, "..."))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String targets(Set<String> names) {
+        List<@Nullable LoadedModel> models =
+                names.stream().map(this::model).distinct().toList();
+        return names.size() + " " + name(models.size() == 1 ? models.getFirst() : null, Path.ROOT, names.size() != 1);
+    }
+
+    /** Null for a target that the change adds. */
+    private @Nullable LoadedModel model(String target) {
+        return targets.findLoaded(new TargetId(target)).map(TargetView::model).orElse(null);
+    }
+
+    /** As it stands inside a sentence. */
+    private String name(@Nullable LoadedModel model, Path path, boolean isPlural) {
+        JsonNode hint = Optional.ofNullable(model)
+                .flatMap(one -> one.root()
+                        .descendant(path)
+                        .<JsonNode>map(node -> hints.computeIfAbsent(one, source::of)
+                                .get(node.path().toString())))
+                .orElse(MissingNode.getInstance());
+        String name = hint.path("title")
+                .asText(
+                        path.isRoot()
+                                ? "target"
+                                : words(path.elements().getLast().name()));
+        String shown = isPlural ? hint.path("plural").asText(plural(name)) : name;
+        return shown.matches("[A-Z][a-z].*")
+                ? shown.substring(0, 1).toLowerCase(Locale.ROOT) + shown.substring(1)
+                : shown;
+    }
+
+    private static String words(String name) {
+        return Splitter.on('-')
+                .splitToStream(name.substring(name.indexOf(':') + 1))
+                .map(word -> {
+                    Matcher known = ABBREVIATION.matcher(word);
+                    return known.matches() ? known.group(1).toUpperCase(Locale.ROOT) + known.group(2) : word;
+                })
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String plural(String name) {
+        if (name.matches(".*[^aeiou]y")) {
+            return name.substring(0, name.length() - 1) + "ies";
+        }
+        return name.matches(".*[^s]s") ? name : name + (name.matches(".*(s|x|ch|sh)") ? "es" : "s");
+    }
+}
