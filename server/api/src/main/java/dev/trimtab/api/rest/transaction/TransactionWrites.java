@@ -60,7 +60,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
 CommitResult result = made.result();
 ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
-            answer = answer.withGroups(EditGroups.of(answer.targets())).withMatched(request.matched());
+            answer = changes.grouped(answer).withMatched(request.matched());
         }
         List<String> warnings = Streams.concat(request.warnings().stream(), answer.warningsOrEmpty().stream(), idleDeletes(call.principal(), request, result).stream()).toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
