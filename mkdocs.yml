@@ -26,6 +26,7 @@ nav:
   - Tutorials:
       - tutorials/private-5g.md
       - tutorials/network-device.md
+      - tutorials/many-switches.md
       - tutorials/rollout.md
       - tutorials/restore.md
   - How-to:

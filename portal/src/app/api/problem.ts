@@ -6,12 +6,16 @@ export type { Violation };
 /** A place that somebody else has changed meanwhile. */
 export type Conflict = components['schemas']['ChangeSetConflict'];
 
+/** A node that a change refers to, and that only a device has. */
+export type Importable = NonNullable<components['schemas']['ApiProblem']['importable']>[number];
+
 interface Body {
   type?: string;
   title?: string;
   detail?: string;
   violations?: Violation[];
   conflicts?: Conflict[];
+  importable?: Importable[];
   approval?: string;
   branch?: string;
 }
@@ -22,6 +26,7 @@ export class Problem extends Error {
   readonly title: string;
   readonly violations: Violation[];
   readonly conflicts: Conflict[];
+  readonly importable: Importable[];
   /** The request for approval that the change waits as. */
   readonly approval?: string;
   /** The branch in Git that the change has gone to. */
@@ -36,6 +41,7 @@ export class Problem extends Error {
     this.title = body.title ?? 'That did not work';
     this.violations = body.violations ?? [];
     this.conflicts = body.conflicts ?? [];
+    this.importable = body.importable ?? [];
     this.approval = body.approval;
     this.branch = body.branch;
   }

@@ -1,7 +1,8 @@
 import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
 import { FormRoot } from '@angular/forms/signals';
 import { Operation } from '../api/change-sets';
-import { Basket } from '../api/basket';
+
+import { Problem } from '../api/problem';
 import { isMany, jsonOf } from './draft';
 import { FieldRow } from './field-row';
 import { isSet } from './folding';
@@ -11,9 +12,10 @@ import { Field } from '../model/fields';
 import { descend, formatPath, Path } from '../model/path';
 import { headersOf } from '../model/sheet';
 import { Attempt } from '../ui/attempt';
+import { addImporting } from '../ui/import-offer';
 import { ProblemNote } from '../ui/problem-note';
 
-/** Gives one field of several entries the same value, or removes it. */
+/** Gives one field of several entries the same value, or removes it. In a leaf-list it adds and removes single values too. */
 @Component({
   selector: 'tt-edit-together',
   imports: [FieldRow, FormRoot, ProblemNote],
@@ -29,6 +31,16 @@ import { ProblemNote } from '../ui/problem-note';
     </div>
     @for (one of edited(); track one) {
       <form class="stack" [formRoot]="one.form">
+        @if (isMany(one.field)) {
+          <div>
+            <label for="together-how">How</label>
+            <select id="together-how" class="input" (change)="how.set($any($event.target).value)">
+              <option value="add" [selected]="how() === 'add'">Add these values, and keep the others</option>
+              <option value="remove" [selected]="how() === 'remove'">Remove these values, and keep the others</option>
+              <option value="replace" [selected]="how() === 'replace'">Replace all values</option>
+            </select>
+          </div>
+        }
         <tt-field-row
           [field]="one.field"
           [text]="isMany(one.field) ? undefined : one.form.text[one.field.key]"
@@ -41,9 +53,13 @@ import { ProblemNote } from '../ui/problem-note';
           <tt-problem [error]="error" />
         }
         <div class="row">
-          <button class="button main" [disabled]="attempt.isBusy()">
-            {{ one.field.required || isSet(one.field, one.document.draft()) ? 'Set it in' : 'Remove it from' }} {{ count() }}
-          </button>
+          @if (editsValues(one.field)) {
+            <button class="button main" [disabled]="attempt.isBusy()">{{ how() === 'add' ? 'Add to' : 'Remove from' }} {{ count() }}</button>
+          } @else {
+            <button class="button main" [disabled]="attempt.isBusy()">
+              {{ one.field.required || isSet(one.field, one.document.draft()) ? 'Set it in' : 'Remove it from' }} {{ count() }}
+            </button>
+          }
           <button type="button" class="button" (click)="cancelled.emit()">Cancel</button>
         </div>
       </form>
@@ -53,7 +69,7 @@ import { ProblemNote } from '../ui/problem-note';
     ':host { display: grid; gap: 14px; max-width: 560px; padding-bottom: 6px; } label { display: block; margin-bottom: 4px; font-weight: 550; }',
 })
 export class EditTogether {
-  private readonly basket = inject(Basket);
+  
   private readonly injector = inject(Injector);
   readonly entries = input.required<{ target: string; path: Path }[]>();
   readonly fields = input.required<Field[]>();
@@ -62,6 +78,7 @@ export class EditTogether {
 
   protected readonly attempt = new Attempt();
   protected readonly key = signal('');
+  protected readonly how = signal<'add' | 'remove' | 'replace'>('add');
   protected readonly headers = computed(() => headersOf(this.fields()));
   protected readonly count = computed(() => (this.entries().length === 1 ? '1 entry' : `${this.entries().length} entries`));
   /** One or none. A list, so that another field gets new controls. */
@@ -78,14 +95,21 @@ export class EditTogether {
     const field = { ...chosen, schema: { ...chosen.schema, 'x-yang-choice': undefined } };
     const document = new NodeDocument({ parts: [{ key: '', name: '', schema: {}, fields: [field] }], lists: [] }, {});
     const action = async () => {
-      if (await this.attempt.run(() => this.basket.add(this.operations(field, jsonOf(field, document.draft()))))) this.done.emit();
+      await this.attempt.run(async () => {
+        if (await addImporting(this.injector, this.operations(field, jsonOf(field, document.draft())))) this.done.emit();
+      });
       return [];
     };
     return { field, document, form: formOf(document, () => true, this.injector, { action, onInvalid: () => undefined }) };
   }
 
+  protected editsValues(field: Field): boolean {
+    return isMany(field) && this.how() !== 'replace';
+  }
+
   private operations(field: Field, value: unknown): Operation[] {
-    const operation = value === undefined ? 'delete' : isMany(field) ? 'replace' : 'update';
+    if (value === undefined && this.editsValues(field)) throw Problem.local(`Enter the values to ${this.how()}.`);
+    const operation = value === undefined ? 'delete' : isMany(field) ? this.how() : 'update';
     return this.entries().map(({ target, path }) => ({ operation, target, path: formatPath(descend(path, field.key)), value }));
   }
 }

@@ -4,7 +4,11 @@ import type { components, paths } from '@api';
 /** One rule that a change breaks. */
 export type Violation = components['schemas']['ApiViolation'];
 /** One difference that the changes make, whatever their number. */
-export type Edit = components['schemas']['Review']['edits'][number] & Pick<components['schemas']['ApiEdit'], 'default'>;
+export type Edit = components['schemas']['Review']['edits'][number] &
+  Pick<components['schemas']['ApiEdit'], 'default' | 'insert' | 'point'> & {
+    /** Of an entry: the edit of its whole list. */
+    whole?: Edit;
+  };
 export type Operation = components['schemas']['Operation'];
 export type Hit = paths['/api/v1/search']['get']['responses'][200]['content']['application/json']['results'][number];
 export type Alarm = components['schemas']['Alarm'];

@@ -38,8 +38,12 @@ export class EditsTable {
   readonly absent = input('deleted');
   readonly undo = output<Edit>();
 
+  /** An ordered list in which few entries differ has a row for each of those. */
+  protected readonly shown = computed<Edit[]>(() =>
+    this.edits().flatMap(whole => whole.entries?.map(entry => ({ ...entry, target: whole.target, service: whole.service, whole })) ?? [whole]),
+  );
   /** A page that polls passes equal edits again. The table then stays on the screen. */
-  private readonly distinct = computed(() => this.edits(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
+  private readonly distinct = computed(() => this.shown(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly known = resource({ params: this.distinct, loader: ({ params }) => this.read(params) });
   /** The kinds of the objects that are, or are in, instances of services. */
   private readonly ordered = resource({ params: this.distinct, loader: ({ params }) => this.findOrdered(params) });
@@ -48,14 +52,14 @@ export class EditsTable {
   /** The same in words. */
   readonly rows = computed<Row[]>(() => {
     const known = this.known.hasValue() ? this.known.value() : undefined;
-    return this.edits().map(edit => ({
+    return this.shown().map(edit => ({
       edit,
       objectSchema: known?.get(kind(edit)),
       ...named(edit.target, parsePath(edit.path), known?.get(kind(edit))),
     }));
   });
 
-  protected readonly isLong = computed(() => this.edits().length > PLAIN_MAX);
+  protected readonly isLong = computed(() => this.shown().length > PLAIN_MAX);
   protected readonly text = signal('');
   protected readonly kind = signal('');
   protected readonly kinds = EDIT_KINDS;

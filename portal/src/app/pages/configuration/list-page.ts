@@ -1,5 +1,5 @@
 import { Location } from '@angular/common';
-import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
+import { Component, computed,  inject, Injector, input, linkedSignal, resource } from '@angular/core';
 import { MatMenuModule } from '@angular/material/menu';
 import { toSignal } from '@angular/core/rxjs-interop';
 import { ActivatedRoute, Router, RouterLink } from '@angular/router';
@@ -16,6 +16,7 @@ import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
 import { editAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
+import { addImporting } from '../../ui/import-offer';
 import { Cards } from '../../ui/cards';
 import { CopyButton } from '../../ui/copy-button';
 import { Crumbs } from '../../ui/crumbs';
@@ -55,6 +56,7 @@ type Entry = Record<string, unknown>;
 export class ListPage {
   private readonly api = inject(Configurations);
   private readonly basket = inject(Basket);
+  private readonly injector = inject(Injector);
   private readonly router = inject(Router);
   private readonly route = inject(ActivatedRoute);
   private readonly location = inject(Location);
@@ -242,15 +244,15 @@ export class ListPage {
     });
   }
 
-  /** Swaps an entry with its neighbour. Only a whole list can be given another order. */
+  /** Moves an entry past its neighbour, which may be on another page. */
   protected async move(entry: Entry, by: number): Promise<void> {
     await this.attempt.run(async () => {
       const [target, path] = [this.target(), this.path()];
       const all = (await this.api.getShown(target, path, { defaults: false, content: 'config', ...this.basket.view() })) as Entry[];
       const at = all.findIndex(one => formatPath(this.place(one)) === formatPath(this.place(entry)));
       if (at < 0 || !all[at + by]) return;
-      [all[at], all[at + by]] = [all[at + by], all[at]];
-      await this.basket.add([{ operation: 'replace', target, path: formatPath(path), value: all }]);
+      const [moved, point] = [entry, all[at + by]].map(one => formatPath(this.place(one)));
+      await addImporting(this.injector, [{ operation: 'move', target, path: moved, insert: by < 0 ? 'before' : 'after', point }]);
     });
   }
 }

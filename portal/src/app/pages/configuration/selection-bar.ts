@@ -10,11 +10,12 @@ import { Cards } from '../../ui/cards';
 import { Icon } from '../../ui/icon';
 import { AddToGroup } from './add-to-group';
 import { EditTogether } from '../../form/edit-together';
+import { InsertEntry } from '../../form/insert-entry';
 
 /** What can be done with the selected entries of a list. All of it goes to the changes. */
 @Component({
   selector: 'tt-selection-bar',
-  imports: [AddToGroup, Cards, EditTogether, Icon],
+  imports: [AddToGroup, Cards, EditTogether, Icon, InsertEntry],
   template: `
     <div class="row">
       <b role="status">{{ entries().length }} selected</b>
@@ -25,6 +26,11 @@ import { EditTogether } from '../../form/edit-together';
           <tt-icon name="edit" />Edit
         </button>
       }
+      @if (schema()['x-yang-ordered-by'] === 'user' && entries().length === 1) {
+        <button type="button" class="button" [attr.aria-pressed]="task() === 'insert'" (click)="task.set('insert')">
+          <tt-icon name="plus" />Insert beside it
+        </button>
+      }
       @for (one of memberships(); track $index) {
         <button type="button" class="button" [attr.aria-pressed]="group() === one" (click)="task.set(one)">Add to {{ nameOf(one) }}</button>
       }
@@ -33,6 +39,8 @@ import { EditTogether } from '../../form/edit-together';
     <tt-cards name="selection" [at]="list()" [inputs]="{ target: target(), entries: entries() }" />
     @if (task() === 'edit') {
       <tt-edit-together [entries]="places()" [fields]="fields()" (done)="done.emit()" (cancelled)="task.set(undefined)" />
+    } @else if (task() === 'insert') {
+      <tt-insert-entry [entries]="places()" [schema]="schema()" (done)="done.emit()" (cancelled)="task.set(undefined)" />
     } @else if (group(); as one) {
       <tt-add-to-group
         [target]="target()"
@@ -73,8 +81,8 @@ export class SelectionBar {
   readonly entries = input.required<Path[]>();
   readonly done = output();
 
-  protected readonly task = signal<'edit' | Membership | undefined>(undefined);
-  protected readonly group = computed(() => (this.task() === 'edit' ? undefined : (this.task() as Membership | undefined)));
+  protected readonly task = signal<'edit' | 'insert' | Membership | undefined>(undefined);
+  protected readonly group = computed(() => (typeof this.task() === 'string' ? undefined : (this.task() as Membership | undefined)));
   protected readonly places = computed(() => this.entries().map(path => ({ target: this.target(), path })));
   protected readonly fields = computed(() => sheetFields(this.schema()).filter(field => !field.isKey));
   private readonly found = resource({

@@ -530,6 +530,7 @@ components:
               before: {description: Left out where nothing is there.}
               after: {description: Left out where nothing would be there.}
               service: {type: boolean, description: True if it is the output of a service.}
+              entries: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: As in a transaction.}
         migrations:
           type: array
           description: Targets that would get another model; left out where there are none.

@@ -1,5 +1,6 @@
 package dev.trimtab.bench;
 
+import java.util.function.ToDoubleFunction;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -83,6 +85,9 @@ final class FleetBench {
             if (isAsked.test(prefix(size) + "server.")) {
                 server(fleet, place.resolve("server")).forEach(show.andThen(rows::add));
             }
+            if (size < DEVICES && isAsked.test(prefix(size) + "vlan.")) {
+                show.accept(vlan(fleet, place.resolve("vlan")));
+            }
             if (size < DEVICES && isAsked.test(prefix(size) + "telemetry.")) {
                 telemetry(fleet, place.resolve("telemetry")).forEach(show);
             }
@@ -127,6 +132,28 @@ final class FleetBench {
                 fleet.plainClient().change(),
                 2));
         return rows;
+    }
+
+    /** One more value in a leaf-list of each device, beside one leaf of each. Both take turns, after a round that warms up. */
+    private static Row vlan(Fleet fleet, Path place) {
+        try (ServerProcess server = Processes.server(place, fleet.serverSettings());
+                var rest = new AdminClient(server)) {
+            fill(fleet, server, false, List.of());
+            ToDoubleFunction<String> seconds = members -> {
+                long start = System.nanoTime();
+                rest.apply("POST", "/api/v1/transactions", "{\"operations\":[{\"selector\":\"fleet\"," + members + "}]}");
+                return secondsSince(start);
+            };
+            double[] adds = new double[ROUNDS + 1];
+            double[] leaves = new double[ROUNDS + 1];
+            for (int round = 0; round <= ROUNDS; round++) {
+                adds[round] = seconds.applyAsDouble("\"operation\":\"add\",\"path\":\"/y[a=0]/vlan\",\"value\":" + (10 + round));
+                leaves[round] = seconds.applyAsDouble("\"operation\":\"update\",\"path\":\"/y[a=0]/b\",\"value\":\"round " + round + '"');
+            }
+            double add = Arrays.stream(adds).skip(1).sorted().toArray()[ROUNDS / 2];
+            double ratio = add / Arrays.stream(leaves).skip(1).sorted().toArray()[ROUNDS / 2];
+            return new Row(prefix(fleet.size()) + "vlan.add", fleet.size() + " devices", add, "s", null, "one leaf", ratio, "at most 1.3", ratio <= 1.3);
+        }
     }
 
     /** Each device reports 100 counters every 10 seconds. The first period warms up. */

@@ -47,7 +47,9 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Map<Integer, String>> devices = new ConcurrentHashMap<>();
-    private final AtomicLong connections = new AtomicLong();
+    /** The leaf-list of each device's first entry, as JSON. */
+ private final Map<String, String> vlans = new ConcurrentHashMap<>();
+ private final AtomicLong connections = new AtomicLong();
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
 
@@ -92,14 +94,14 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         }
     }
 
-    /** Takes updates of the root, and of a leaf {@code b}. */
+    /** Takes updates of the root, of a leaf {@code b}, and of the leaf-list {@code vlan}. */
     @Override
     public void set(SetRequest request, StreamObserver<SetResponse> answer) {
         Map<Integer, String> entries = entries(request.getPrefix().getTarget());
         for (Update update : request.getUpdateList()) {
             Path path = GnmiPaths.decode(request.getPrefix(), update.getPath());
             JsonNode value = json(update);
-            if (path.elements().size() == 2) {
+            if (isVlans(path)) { vlans.put(request.getPrefix().getTarget(), value.toString()); } else if (path.elements().size() == 2) {
                 entries.put(key(path), value.asText());
             } else {
                 value.findParents("a")
@@ -115,16 +117,16 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     @Override
     public void get(GetRequest request, StreamObserver<GetResponse> answer) {
         Map<Integer, String> entries = entries(request.getPrefix().getTarget());
-        var response = GetResponse.newBuilder();
+        String trunk = vlans.getOrDefault(request.getPrefix().getTarget(), "[]");
+ var response = GetResponse.newBuilder();
         for (var asked : request.getPathList()) {
             Path path = GnmiPaths.decode(request.getPrefix(), asked);
             String json = switch (path.elements().size()) {
                 case 0 ->
                     entries.entrySet().stream()
-                            .map(entry -> entry(entry.getKey(), entry.getValue()))
+                            .map(entry -> entry(entry.getKey(), entry.getValue(), trunk))
                             .collect(Collectors.joining(",", "{\"flat:y\":[", "]}"));
-                case 1 -> entry(key(path), entries.getOrDefault(key(path), ""));
-                default -> '"' + entries.getOrDefault(key(path), "") + '"';
+                case 1 -> entry(key(path), entries.getOrDefault(key(path), ""), trunk); default -> isVlans(path) ? trunk : '"' + entries.getOrDefault(key(path), "") + '"';
             };
             response.addNotificationBuilder()
                     .addUpdateBuilder()
@@ -188,8 +190,12 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         return devices.computeIfAbsent(device, _ -> new ConcurrentSkipListMap<>());
     }
 
-    private static String entry(int key, String value) {
-        return "{\"a\":" + key + ",\"b\":\"" + value + "\"}";
+    private static String entry(int key, String value, String vlans) {
+        return "{\"a\":" + key + ",\"b\":\"" + value + (key == 0 && !vlans.equals("[]") ? "\",\"vlan\":" + vlans + "}" : "\"}");
+    }
+
+    private static boolean isVlans(Path path) {
+        return !path.isRoot() && path.elements().getLast().name().endsWith("vlan");
     }
 
     private static int key(Path leaf) {

@@ -108,6 +108,24 @@ class LemmingTest {
     }
 
     @Test
+    void vlanIsAddedToATrunkThatWasNeverImported() {
+        String vlan = port("trunk") + "/ethernet/switched-vlan/config";
+        device.configure(port("trunk"), entry("trunk", "\"description\":\"theirs\""));
+        device.configure(vlan + "/interface-mode", "\"TRUNK\"");
+        device.configure(vlan + "/trunk-vlans", "[1010, 1020]");
+        String edit = """
+            {"operations": [{"operation": "%s", "target": "leaf", "path": "%s/trunk-vlans", "value": %d}]}""";
+
+        JsonNode added = send("POST", "/api/v1/transactions", edit.formatted("add", vlan, 1030));
+        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1020", "1030"));
+        device.configure(vlan + "/trunk-vlans", "[1010, 1020, 1030, 1040]");
+        send("POST", "/api/v1/transactions", edit.formatted("remove", vlan, 1020));
+        send("POST", "/api/v1/transactions/" + added.path("transaction") + "/rollback", "");
+
+        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1040").doesNotContain("1020", "1030"));
+    }
+
+    @Test
     void differenceIsFoundAndCorrected() {
         clients.set("leaf", port("changed"), entry("changed", "\"mtu\":9000"));
         device.configure(port("changed") + "/config/mtu", "1400");

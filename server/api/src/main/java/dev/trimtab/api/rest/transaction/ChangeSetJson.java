@@ -91,7 +91,7 @@ public final class ChangeSetJson {
                 migrations.add(TransactionJson.change(target, change));
             }
             for (ApiEditDto edit : TransactionJson.edits(change)) {
-                edits.add(new ReviewEditDto(target.value(), edit.path(), edit.before(), edit.after(), edit.service()));
+                edits.add(new ReviewEditDto(target.value(), edit.path(), edit.before(), edit.after(), edit.service(), edit.entries()));
             }
         });
         List<Mistake> mistakes = new ArrayList<>(review.mistakes());

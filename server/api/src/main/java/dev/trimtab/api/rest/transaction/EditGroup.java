@@ -111,6 +111,11 @@ final class EditGroup {
         return new Path(pattern);
     }
 
+    /** Such as " before deny-all"; empty unless the edits place entries in an ordered list. */
+    String position() {
+        return first.insert() == null ? "" : first.point() == null ? " at the end" : " before " + first.point();
+    }
+
     @Nullable Delta delta() {
         return delta;
     }

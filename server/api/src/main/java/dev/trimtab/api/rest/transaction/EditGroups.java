@@ -62,8 +62,11 @@ record EditGroups(
                 return NONE;
             }
             for (ApiEditDto edit : target.editsOrEmpty()) {
-                var one = new EditGroup(target.target(), innermost(edit), row++);
-                groups.merge(one.kind(), one, EditGroup::add);
+                for (ApiEditDto part : edit.entries() == null ? List.of(innermost(edit)) : edit.entriesOrEmpty()) {
+                    var one = new EditGroup(target.target(), part.withService(edit.service()), row);
+                    groups.merge(one.kind(), one, EditGroup::add);
+                }
+                row++;
             }
         }
         List<EditGroup> sorted = groups.values().stream()

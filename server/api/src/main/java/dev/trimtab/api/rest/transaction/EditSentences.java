@@ -100,7 +100,8 @@ final class EditSentences {
                                     "...")
                     : count + " " + name(model, list, count != 1);
             if (entry == depth) {
-                return (after == null ? "Delete " : before == null ? "Add " : "Change ") + entries + " on " + on;
+                String verb = after != null ? (before == null ? "Add " : "Change ") : group.position().isEmpty() ? "Delete " : "Move ";
+ return verb + entries + (isOpen ? Ascii.truncate(group.position(), VALUE_MAX, "...") : "") + " on " + on;
             }
             on = entries + " of " + on;
         }
