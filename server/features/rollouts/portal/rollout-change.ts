@@ -20,7 +20,7 @@ import { Rollout } from './rollouts-api';
         </select>
       }
     </div>
-    <p class="soft">{{ rollout().title }}</p>
+    <p class="soft">{{ rollout().comment ?? rollout().title }}</p>
     @if (change.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="change.reload()" />
     } @else if (change.value(); as made) {
@@ -28,7 +28,11 @@ import { Rollout } from './rollouts-api';
       <tt-edits-table [edits]="made.edits" [canUndo]="false" />
     }
   `,
-  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } select { width: auto; }',
+  styles: `
+    :host { display: grid; gap: 6px; overflow-wrap: anywhere; }
+    select { width: auto; }
+    tt-edits-table { position: relative; max-height: 35vh; overflow-y: auto; }
+  `,
 })
 export class RolloutChange {
   private readonly transactions = inject(Transactions);

@@ -8,8 +8,8 @@ interface Word {
 }
 
 /** What is rolled out. Only a bundle has a version. */
-export function subjectOf({ deployment, version }: Rollout): string {
-  return version ? `${deployment} to ${version}` : deployment;
+export function subjectOf({ comment, deployment, version }: Rollout): string {
+  return version ? `${deployment} to ${version}` : (comment ?? deployment);
 }
 
 export function linkOf({ target, id }: Pick<Rollout, 'target' | 'id'>): string[] {

@@ -257,6 +257,7 @@ components:
         version: {type: string, description: Empty unless a bundle is rolled out.}
         kind: {type: string, enum: [bundle, change, template]}
         title: {type: string, description: What is rolled out. It has no values.}
+        comment: {type: string, description: 'Why it was started, as in the history of its waves.'}
         fromVersion: {type: string, description: The deployment's version at the start.}
         status:
           type: string

@@ -32,7 +32,7 @@ public final class RolloutOption extends Arguments {
 
     private final Supplier<String> waves = option(
             "--waves SIZES",
-            "with --rollout: the sizes of the waves before the last, as numbers of targets or shares, such as 1,25%");
+            "with --rollout: the sizes of the waves before the last, with commas between them; each is a number of targets, or a share with a percent sign");
     private final Supplier<Boolean> detaches =
             flag("--detach", "with --rollout: returns at once; the rollout runs in the server either way");
 

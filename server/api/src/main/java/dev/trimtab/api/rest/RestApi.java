@@ -20,9 +20,11 @@ import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.model.ApiDocuments;
 import dev.trimtab.api.rest.model.CommonApi;
+import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.EditSentences;
 import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.queries.list.ListService;
 import io.javalin.http.Handler;
@@ -50,9 +52,15 @@ public final class RestApi {
         this.settings = settings;
         this.routes = routes;
         this.session = session;
+        var hints = new Hints(platform.kernel().reads());
         this.json = new TransactionJson(platform.base().backends(), platform.past());
-        this.changes =
-                new Changes(platform.kernel(), platform.changeRequests(), platform.backendService(), json, settings);
+        this.changes = new Changes(
+                platform.kernel(),
+                platform.changeRequests(),
+                platform.backendService(),
+                json,
+                () -> new EditSentences(platform.kernel().targets(), hints::of),
+                settings);
         this.configurations = new Configurations(platform.kernel(), platform.past(), platform.changeSets());
         this.documents = new ApiDocuments(platform.kernel().models(), document);
         this.actions = new ActionResource(

@@ -13,7 +13,6 @@ import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.contract.Dto;
 import dev.trimtab.contract.common.ApiAllocatedDto;
 import dev.trimtab.contract.common.ApiChangeDto;
@@ -33,7 +32,6 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.Expansion;
@@ -71,13 +69,14 @@ public final class Changes {
     private final BackendService backends;
     private final TransactionJson json;
     private final RestSettings settings;
-    private final Targets present;
+    private final Supplier<EditSentences> sentences;
 
     public Changes(
             Kernel kernel,
             ChangeRequests requests,
             BackendService backends,
             TransactionJson json,
+            Supplier<EditSentences> sentences,
             RestSettings settings) {
         this.transactions = kernel.transactions();
         this.reads = kernel.reads();
@@ -85,11 +84,11 @@ public final class Changes {
         this.backends = backends;
         this.json = json;
         this.settings = settings;
-        this.present = kernel.targets();
+        this.sentences = sentences;
     }
 
     EditSentences sentences() {
-        return new EditSentences(present, new Hints(reads));
+        return sentences.get();
     }
 
     public WriteOptions options(Call<?> call) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
-import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -19,23 +18,25 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Words groups of edits, with the names that the hints of their models give. For one answer, by one thread. */
-final class EditSentences {
+public final class EditSentences {
     private static final int VALUE_MAX = 40;
     /** The portal's {@code names.ts} has these and those of mobile networks. */
     private static final Pattern ABBREVIATION = Pattern.compile(
             "(acl|arp|bfd|bgp|dhcp|dns|dscp|evpn|id|ip|lacp|lldp|mac|mbr|mpls|mtu|nat|ntp|ospf|qci|sim|snmp|ssh|tcp|ttl|udp|url|vlan|vpn|vrf)(s?)");
 
     private final Targets targets;
-    private final Hints source;
+    private final Function<LoadedModel, Map<String, ObjectNode>> source;
     private final Map<LoadedModel, Map<String, ObjectNode>> hints = new HashMap<>();
 
-    EditSentences(Targets targets, Hints source) {
+    /** The {@code source} gives the hints of a model by the paths of their nodes. */
+    public EditSentences(Targets targets, Function<LoadedModel, Map<String, ObjectNode>> source) {
         this.targets = targets;
         this.source = source;
     }
@@ -162,7 +163,7 @@ final class EditSentences {
         JsonNode hint = Optional.ofNullable(model)
                 .flatMap(one -> one.root()
                         .descendant(path)
-                        .<JsonNode>map(node -> hints.computeIfAbsent(one, source::of)
+                        .<JsonNode>map(node -> hints.computeIfAbsent(one, source)
                                 .get(node.path().toString())))
                 .orElse(MissingNode.getInstance());
         String name = hint.path("title")

@@ -199,6 +199,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi ap
                 .withUndoes(nullIfEmpty(progress.undoes()))
                 .withUndo(undos.isEmpty() ? null : dto(undos.getLast()))
                 .withTitle(progress.title())
+                .withComment(instance.state().input().path("comment").textValue())
                 .withKind(
                         progress.isOfBundle()
                                 ? "bundle"

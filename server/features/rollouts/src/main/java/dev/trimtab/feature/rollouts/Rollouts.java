@@ -2,6 +2,7 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
@@ -35,6 +36,8 @@ public final class Rollouts {
     public static final String WORKFLOW = "rollout";
     static final String OF_CHANGES = "change-rollout";
     static final String OF_UNDOS = "undo-rollout";
+
+    private static final int COMMENT_MAX = 1000;
 
     private final Workflows workflows;
     private final ReadService reads;
@@ -123,6 +126,9 @@ public final class Rollouts {
                     .put(
                             "service",
                             order.template() == null ? "" : order.template().service());
+            if (!order.comment().isEmpty()) {
+                input.put("comment", Ascii.truncate(order.comment(), COMMENT_MAX, "..."));
+            }
             if (order.undo() != null) {
                 input.put("undoes", order.undo().rollout());
             }

@@ -64,7 +64,7 @@ final class RolloutText {
 
     static String title(RolloutDto rollout) {
         if (!isOfBundle(rollout)) {
-            return Plain.line("rollout {}: {}", rollout.id(), rollout.title());
+            return Plain.line("rollout {}: {}", rollout.id(), rollout.commentOr(rollout.titleOr("")));
         }
         String from = rollout.fromVersion() == null ? "" : " from " + rollout.fromVersion();
         return Plain.line(
