@@ -46,7 +46,11 @@ export class Problem extends Error {
   }
 
   static unreachable(): Problem {
-    return new Problem(0, { type: 'unreachable', title: 'The server does not answer', detail: 'Check your connection, then try again. Nothing that you typed here is lost.' });
+    return new Problem(0, {
+      type: 'unreachable',
+      title: 'The server does not answer',
+      detail: 'Check your connection, then try again. Nothing that you typed here is lost.',
+    });
   }
 
   /** Something that the portal itself refuses. */
@@ -56,6 +60,8 @@ export class Problem extends Error {
 
   /** What anything that was thrown is to a user. */
   static from(error: unknown): Problem {
-    return error instanceof Problem ? error : new Problem(0, { title: 'This is a fault of the portal', detail: error instanceof Error ? error.message : String(error) });
+    return error instanceof Problem
+      ? error
+      : new Problem(0, { title: 'This is a fault of the portal', detail: error instanceof Error ? error.message : String(error) });
   }
 }

@@ -29,9 +29,19 @@ import { Rollout } from './rollouts-api';
     }
   `,
   styles: `
-    :host { display: grid; gap: 6px; overflow-wrap: anywhere; }
-    select { width: auto; }
-    tt-edits-table { position: relative; max-height: 35vh; overflow-y: auto; }
+    :host {
+      display: grid;
+      gap: 6px;
+      overflow-wrap: anywhere;
+    }
+    select {
+      width: auto;
+    }
+    tt-edits-table {
+      position: relative;
+      max-height: 35vh;
+      overflow-y: auto;
+    }
   `,
 })
 export class RolloutChange {

@@ -47,7 +47,25 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [Cards, ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
+  imports: [
+    Cards,
+    ColumnChooser,
+    CopyButton,
+    Crumbs,
+    Empty,
+    FilterBox,
+    Icon,
+    ImportLink,
+    MatMenuModule,
+    OwnerMark,
+    PastNote,
+    Pill,
+    PlaceLink,
+    ProblemNote,
+    RouterLink,
+    SelectionBar,
+    Value,
+  ],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },
@@ -71,7 +89,9 @@ export class ListPage {
   private readonly write = editAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());
   /** Only while the entries are shown in their own order. */
-  protected readonly mayMove = computed(() => this.mayAdd() && this.schema()['x-yang-ordered-by'] === 'user' && !this.sort() && !this.text());
+  protected readonly mayMove = computed(
+    () => this.mayAdd() && this.schema()['x-yang-ordered-by'] === 'user' && !this.sort() && !this.text(),
+  );
   protected readonly addQuery = computed(() => ({ path: formatPath(this.path()) }));
 
   private readonly url = toSignal(this.route.queryParamMap, { requireSync: true });
@@ -85,11 +105,20 @@ export class ListPage {
   private readonly remembered = linkedSignal(() => localStorage.getItem(this.memory()));
   private readonly chosenText = computed(() => this.url().get('columns') ?? this.remembered());
   /** Nothing for the usual ones. */
-  private readonly chosen = computed(() => this.chosenText()?.split(',').flatMap(key => this.possible().find(field => field.key === key) ?? []));
+  private readonly chosen = computed(() =>
+    this.chosenText()
+      ?.split(',')
+      .flatMap(key => this.possible().find(field => field.key === key) ?? []),
+  );
   /** Shows the same to anybody, whatever columns they have chosen. */
   protected readonly link = computed(() => {
-    const queryParams = { ...Object.fromEntries(this.url().keys.map(key => [key, this.url().get(key)])), columns: this.shownKeys().join(',') };
-    return location.origin + this.location.prepareExternalUrl(this.router.createUrlTree(['/targets', this.target()], { queryParams }).toString());
+    const queryParams = {
+      ...Object.fromEntries(this.url().keys.map(key => [key, this.url().get(key)])),
+      columns: this.shownKeys().join(','),
+    };
+    return (
+      location.origin + this.location.prepareExternalUrl(this.router.createUrlTree(['/targets', this.target()], { queryParams }).toString())
+    );
   });
   /** What is asked for, whichever page of it. */
   private readonly wanted = computed(() => ({
@@ -99,7 +128,11 @@ export class ListPage {
   }));
 
   protected readonly page = resource({
-    params: () => ({ target: this.target(), path: this.path(), query: { ...this.wanted(), limit: PAGE, cursor: this.after(), fields: this.shownFields() } }),
+    params: () => ({
+      target: this.target(),
+      path: this.path(),
+      query: { ...this.wanted(), limit: PAGE, cursor: this.after(), fields: this.shownFields() },
+    }),
     loader: ({ params: { target, path, query }, abortSignal }) => this.api.list<Entry>(target, path, query, abortSignal),
   });
   protected readonly shown = latest(this.page, this.path);
@@ -111,7 +144,10 @@ export class ListPage {
   protected readonly shownKeys = computed(() => this.fields().map(field => field.key));
   protected readonly headers = computed(() => headersOf(this.fields()));
   /** By their paths as text. It lasts over pages, and ends with another filter: nobody changes rows that they can no longer see. */
-  private readonly selection = linkedSignal<unknown, ReadonlyMap<string, Path>>({ source: () => [this.target(), this.path(), this.text()], computation: () => new Map() });
+  private readonly selection = linkedSignal<unknown, ReadonlyMap<string, Path>>({
+    source: () => [this.target(), this.path(), this.text()],
+    computation: () => new Map(),
+  });
   protected readonly selected = computed(() => [...this.selection().values()]);
   protected readonly selectable = computed(() => Math.min(this.shown()?.count ?? 0, SELECTED_MAX));
   protected readonly isPageSelected = computed(() => !!this.shown()?.entries.every(entry => this.isSelected(entry)));
@@ -234,7 +270,10 @@ export class ListPage {
   protected async export(format: 'csv' | 'xlsx'): Promise<void> {
     await this.attempt.run(async () => {
       const fields = sheetFields(this.schema());
-      const { entries } = await this.api.list<Entry>(this.target(), this.path(), { ...this.wanted(), fields: fields.map(field => field.key).join(',') });
+      const { entries } = await this.api.list<Entry>(this.target(), this.path(), {
+        ...this.wanted(),
+        fields: fields.map(field => field.key).join(','),
+      });
       const [name, table] = [`${this.target()}-${this.name()}.${format}`, tableOf(fields, entries)];
       if (format === 'csv') return saveFile(name, 'text/csv', csvOf(table));
       const { XLSX_TYPE, xlsxOf } = await import('../../model/xlsx');

@@ -148,9 +148,12 @@ public final class EditSentences {
     }
 
     private String targets(Set<String> names) {
-        List<@Nullable LoadedModel> models =
-                names.stream().map(this::model).distinct().toList();
-        return names.size() + " " + name(models.size() == 1 ? models.getFirst() : null, Path.ROOT, names.size() != 1);
+        List<Optional<LoadedModel>> models = names.stream()
+                .map(name -> Optional.ofNullable(model(name)))
+                .distinct()
+                .toList();
+        return names.size() + " "
+                + name(models.size() == 1 ? models.getFirst().orElse(null) : null, Path.ROOT, names.size() != 1);
     }
 
     /** Null for a target that the change adds. */
