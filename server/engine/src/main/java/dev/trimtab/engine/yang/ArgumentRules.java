@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.opendaylight.yangtools.yang.common.QNameModule;
+import org.opendaylight.yangtools.yang.common.UnresolvedQName;
 import org.opendaylight.yangtools.yang.ir.IRArgument;
 import org.opendaylight.yangtools.yang.ir.StringEscaping;
 
@@ -37,6 +38,8 @@ final class ArgumentRules {
             checkExpression(node);
         } else if (node.is("path")) {
             checkPrefixes(node);
+        } else if (node.isSchemaNode() && !node.argument().isEmpty() && UnresolvedQName.tryLocalName(node.argument()) == null) {
+            faults.add(node.fault("has a name that is no identifier"));
         }
         checkEscapes(node);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 import org.opendaylight.yangtools.yang.model.api.source.SourceIdentifier;
@@ -59,7 +60,10 @@ public final class SchemaParser {
         });
     }
 
-    /** Runs yangtools' parser until it takes what is left. Our own rules come first, because a run can take a minute. */
+    /**
+     * Runs yangtools' parser until it takes what is left. Our own rules come first, because a run can take a minute. When it gives up, it
+     * names the latest faults first, since those have used up the runs.
+     */
     private EffectiveModelContext schema(
             ModelDescription description, LoadChecks checks, Repairs repairs, Omissions omissions) {
         for (int run = 0; run < RUNS_MAX || !checks.isStrict(); run++) {
@@ -86,8 +90,9 @@ public final class SchemaParser {
             }
             repairs.leaveOut(faults);
         }
-        throw new FaultyYangException(Fault.ofModel(
-                "it still has faults after " + RUNS_MAX + " runs of the parser; implement fewer modules"));
+        Fault limit = Fault.ofModel("it still has faults after " + RUNS_MAX
+                + " runs of the parser, so repair those that are named, or implement fewer modules");
+        throw new FaultyYangException(Stream.concat(Stream.of(limit), omissions.faults().reversed().stream()).toList());
     }
 
     private static void checkSources(Repairs repairs, LoadChecks checks, Omissions omissions) {

@@ -330,4 +330,24 @@ class LenientModelsTest {
         assertThat(violations(ServedModel.load(anchored, LoadChecks.NEW), "{'x':'$5$rounds=9$abc'}"))
                 .isEmpty();
     }
+
+    @Test
+    void manyNamesThatAreNoIdentifiersAreLeftOutAtOnce() {
+        ServedModel served = lenient(module("m", "leaf x { type string; }" + many("leaf value:%d { type string; }")));
+
+        assertThat(node(served, "/x")).isPresent();
+        assertThat(served.warnings()).hasSize(60).allMatch(one -> one.contains("no identifier"));
+    }
+
+    @Test
+    void loadThatGivesUpNamesTheFaults() {
+        YangSource faulty = module("m", many("leaf x%d { type string; config maybe; }"));
+
+        assertThat(catchThrowableOfType(ModelLoadException.class, () -> lenient(faulty)))
+                .hasMessageContainingAll("after 50 runs", "m.yang:2:", "config maybe");
+    }
+
+    private static String many(String statement) {
+        return IntStream.range(0, 60).mapToObj(statement::formatted).collect(Collectors.joining(" "));
+    }
 }
