@@ -791,7 +791,7 @@ components:
         observe-only: {type: boolean, description: True if the device is only observed.}
         not-imported: {type: string, description: The first few nodes of the model that the import of an observed device skips.}
         subscription-error: {type: string, description: Why a connected backend reports no state.}
-        unsaved: {type: string, description: Why a restart of the device would lose changes.}
+        unsaved: {type: string, description: Why a restart of the device would or might lose changes.}
         drift:
           title: DriftSummary
           type: object

@@ -84,7 +84,7 @@ paths:
                 address: {type: string, maxLength: 253, description: 'For a device that calls home, the fingerprint of its host key.'}
                 port: {type: integer, minimum: 1, maximum: 65535, default: 830}
                 credentials: {type: string, maxLength: 63}
-                profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal, netconf-sha1, netconf-generic, junos, ios-xe, ios-xr, sr-os, huawei, netopeer2, netconfd]}
+                profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal, netconf-sha1, netconf-generic, junos, ios-xe, ios-xr, sr-os, huawei, netopeer2, netconfd, nx-os]}
                 implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports, deviations and identities. * stands for any characters.'}
                 skip-missing: {type: boolean, default: false, description: A module in implement that the device lacks is only a warning.}
                 proxy: {type: string, maxLength: 63, description: The name of the proxy that leads to the device.}

@@ -74,8 +74,15 @@ class NetconfProfilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "STANDARD, netconf-generic, true", "JUNOS, junos, false", "IOS_XE, ios-xe, true", "IOS_XR, ios-xr, false",
-        "SR_OS, sr-os, true", "HUAWEI, huawei, true", "NETOPEER2, netopeer2, true", "NETCONFD, netconfd, false"
+        "STANDARD, netconf-generic, true",
+        "JUNOS, junos, false",
+        "IOS_XE, ios-xe, true",
+        "IOS_XR, ios-xr, false",
+        "SR_OS, sr-os, true",
+        "HUAWEI, huawei, true",
+        "NETOPEER2, netopeer2, true",
+        "NETCONFD, netconfd, false",
+        "NX_OS, nx-os, true"
     })
     void helloChoosesTheProfileWithWhichChangesArriveAndRefusalsKeepTheSession(
             Vendor vendor, String profile, boolean saves) throws Exception {
@@ -186,6 +193,24 @@ class NetconfProfilesTest {
 
         assertThat(device.read("running", "//*[not(*)]")).containsExactly("23.2", "a");
         assertThat(drift().findValuesAsText("path")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            NX_OS    | ,'profile':'netconf-generic'                    | not known to save
+            STANDARD | ,'netconf':{'save-startup':false}               | save-startup is off
+            NX_OS    | ,'profile':'netconf-generic','save':'by-device' | ""
+            NETCONFD | ""                                              | ""
+            """)
+    void targetSaysIfItsDeviceIsNotKnownToSave(Vendor vendor, String settings, String words) throws Exception {
+        start(vendor, settings);
+
+        target.apply("PUT", "/clock", "{'zone':'UTC'}");
+
+        String unsaved =
+                target.send("GET", target.entry(), "").findPath("unsaved").asText();
+        assertThat(unsaved).contains(words);
+        assertThat(unsaved.isEmpty()).isEqualTo(words.isEmpty());
     }
 
     @Test

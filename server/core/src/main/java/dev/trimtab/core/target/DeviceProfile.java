@@ -72,13 +72,21 @@ public record DeviceProfile(
     /** The profile with a name of the system model's leaf {@code profile}. */
     public static DeviceProfile named(String name) {
         return switch (name) {
-            case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951"));
-            case "ios-xr" -> vendor(Map.of("module-names", "first"), Habit.REFUSES_WITH_INTERNAL);
+            case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951", "save", "by-device"));
+            case "ios-xr" -> vendor(Map.of("module-names", "first", "save", "by-device"), Habit.REFUSES_WITH_INTERNAL);
             case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
             case "eos" -> vendor(Map.of("save", "never"));
             case "junos" ->
                 vendor(
-                        Map.of("origin", "openconfig", "subscribe-encoding", "proto", "master-arbitration", "false"),
+                        Map.of(
+                                "origin",
+                                "openconfig",
+                                "subscribe-encoding",
+                                "proto",
+                                "master-arbitration",
+                                "false",
+                                "save",
+                                "by-device"),
                         Habit.DEACTIVATES);
             case "sonic" ->
                 vendor(
@@ -117,7 +125,7 @@ public record DeviceProfile(
                 ANY_SIZE,
                 null,
                 true,
-                SaveMode.BY_DEVICE,
+                SaveMode.UNKNOWN,
                 habits);
     }
 

@@ -4,5 +4,7 @@ package dev.trimtab.core.target;
 public enum SaveMode {
     NEVER,
     BY_DEVICE,
-    BY_SERVER
+    BY_SERVER,
+    /** Neither a setting nor the profile says it. */
+    UNKNOWN
 }

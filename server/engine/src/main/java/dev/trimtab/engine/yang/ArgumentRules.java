@@ -38,7 +38,9 @@ final class ArgumentRules {
             checkExpression(node);
         } else if (node.is("path")) {
             checkPrefixes(node);
-        } else if (node.isSchemaNode() && !node.argument().isEmpty() && UnresolvedQName.tryLocalName(node.argument()) == null) {
+        } else if (node.isSchemaNode()
+                && !node.argument().isEmpty()
+                && UnresolvedQName.tryLocalName(node.argument()) == null) {
             faults.add(node.fault("has a name that is no identifier"));
         }
         checkEscapes(node);

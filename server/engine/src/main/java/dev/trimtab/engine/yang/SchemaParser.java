@@ -92,7 +92,8 @@ public final class SchemaParser {
         }
         Fault limit = Fault.ofModel("it still has faults after " + RUNS_MAX
                 + " runs of the parser, so repair those that are named, or implement fewer modules");
-        throw new FaultyYangException(Stream.concat(Stream.of(limit), omissions.faults().reversed().stream()).toList());
+        throw new FaultyYangException(Stream.concat(Stream.of(limit), omissions.faults().reversed().stream())
+                .toList());
     }
 
     private static void checkSources(Repairs repairs, LoadChecks checks, Omissions omissions) {

@@ -43,6 +43,8 @@ import java.util.stream.Stream;
  * read that fails never fails the change. Not thread-safe. Source: ADR 115.
  */
 public final class ReadBack {
+    /** With their pauses, they outlast a limit that counts the calls of one minute. */
+    private static final int THROTTLED_RETRIES = 10;
 
     private final DeliveryState state;
 
@@ -107,11 +109,11 @@ public final class ReadBack {
 
     public Evidence after(Plan plan, Before before) throws BackendUnavailableException, InterruptedException {
         TargetSnapshot intended = plan.to();
-        Optional<Reading> reading = compare(intended, plan, before);
+        Optional<Reading> reading = patientComparison(plan, before);
         Duration lag = reads.habits().lag();
         if (!lag.isZero() && reading.filter(this::isSurprising).isPresent()) {
             Thread.sleep(lag);
-            reading = compare(intended, plan, before);
+            reading = patientComparison(plan, before);
         }
         boolean isRead = reading.isPresent();
         Evidence evidence = new Evidence(
@@ -129,6 +131,17 @@ public final class ReadBack {
                         .toList(),
                 reading.map(Reading::facts).orElse(List.of()));
         return evidence;
+    }
+
+    /** A device that limits its calls would take no other change meanwhile, so waiting for it costs nothing. */
+    private Optional<Reading> patientComparison(Plan plan, Before before)
+            throws BackendUnavailableException, InterruptedException {
+        Optional<Reading> reading = compare(plan.to(), plan, before);
+        for (int retry = 0; reads.resumeAfterThrottling() && retry < THROTTLED_RETRIES; retry++) {
+            Thread.sleep(Duration.ofSeconds(1L << Math.min(retry, 3)));
+            reading = compare(plan.to(), plan, before);
+        }
+        return reading;
     }
 
     /** Whether the device may only have shown what it had before. */

@@ -21,6 +21,11 @@ public final class StartupSaver {
     private static final String NOT_SAVED =
             "the device does not save changes by default, so its restart loses them; see the setting connection/save";
 
+    private static final String NOT_KNOWN =
+            "the device is not known to save changes, so its restart may lose them; if it does save, set connection/save to by-device";
+    private static final String TURNED_OFF =
+            "connection/netconf/save-startup is off, so a restart of the device loses changes";
+
     private static final String MARK = "changes";
 
     private static final Duration RETRY = Duration.ofMinutes(1);
@@ -43,8 +48,8 @@ public final class StartupSaver {
         this.backend = backend;
         this.term = term;
         this.mode = context.connection().saveMode();
-        this.isUnsaved = mode != SaveMode.BY_DEVICE
-                && context.records().unsaved().get(MARK).isPresent();
+        this.isUnsaved =
+                isTracked(mode) && context.records().unsaved().get(MARK).isPresent();
         if (context.connection().isObserved()) {
             if (isUnsaved) {
                 context.report()
@@ -59,13 +64,33 @@ public final class StartupSaver {
         }
     }
 
+    private static boolean isTracked(SaveMode mode) {
+        return mode == SaveMode.NEVER || mode == SaveMode.BY_SERVER;
+    }
+
+    /** Reports what a new session shows about a device whose settings do not say who saves. */
+    public void connected() {
+        if (isTracked(mode) || context.connection().isObserved()) {
+            return;
+        }
+        Backend.Saving saving = backend.saving();
+        if (saving == Backend.Saving.OFF) {
+            context.report().unsaved(UnsavedCause.OFF, TURNED_OFF);
+        } else if (saving == Backend.Saving.UNKNOWN && mode == SaveMode.UNKNOWN) {
+            context.report().unsaved(UnsavedCause.UNKNOWN, NOT_KNOWN);
+        } else {
+            context.report().saved();
+        }
+    }
+
     /** What a dry run says about the save after the change. Has no side effects, but may read the device. */
     public static Optional<String> warning(BackendContext context, Backend backend) {
         return warning(context.connection(), backend);
     }
 
     static Optional<String> warning(ConnectionSettings connection, Backend backend) {
-        if (connection.isObserved() || (connection.saveMode() != SaveMode.BY_SERVER && !backend.savesAfterSet())) {
+        if (connection.isObserved()
+                || (connection.saveMode() != SaveMode.BY_SERVER && backend.saving() != Backend.Saving.AFTER_SET)) {
             return Optional.empty();
         }
         return switch (backend.compareStartup()) {
@@ -79,8 +104,7 @@ public final class StartupSaver {
 
     /** Called before a plan is applied. One that sends nothing, as an import's, leads to no save. */
     public void sending(Plan plan) {
-        isFirstChange =
-                !isUnsaved && mode != SaveMode.BY_DEVICE && !plan.change().isEmpty();
+        isFirstChange = !isUnsaved && isTracked(mode) && !plan.change().isEmpty();
         if (isFirstChange) {
             context.records().unsaved().put(MARK, "true");
             isUnsaved = true;

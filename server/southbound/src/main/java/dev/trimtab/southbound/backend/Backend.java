@@ -50,9 +50,19 @@ public interface Backend extends AutoCloseable {
         throw new BackendRefusedException("the server knows no way to save there");
     }
 
-    /** Whether {@link #set} ends with saving the whole running configuration, in this session. Does not block. */
-    default boolean savesAfterSet() {
-        return false;
+    /** How a change outlasts the device's restart. */
+    enum Saving {
+        /** {@link #set} ends with saving the whole running configuration. */
+        AFTER_SET,
+        BY_DEVICE,
+        /** The device needs a save, and the settings turn that off. */
+        OFF,
+        UNKNOWN
+    }
+
+    /** As far as this session shows it. Does not block. */
+    default Saving saving() {
+        return Saving.BY_DEVICE;
     }
 
     /** How a device's startup configuration compares with its running one. */

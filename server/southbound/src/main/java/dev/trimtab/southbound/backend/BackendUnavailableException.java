@@ -6,6 +6,7 @@ public final class BackendUnavailableException extends Exception {
 
     private final boolean unanswered;
     private boolean unfinished;
+    private boolean throttled;
 
     /** The backend has answered that it cannot, or never got the request. */
     public BackendUnavailableException(String reason) {
@@ -23,6 +24,18 @@ public final class BackendUnavailableException extends Exception {
         var exception = new BackendUnavailableException(progress);
         exception.unfinished = true;
         return exception;
+    }
+
+    /** The backend is healthy, and takes no more calls for now. The change is then unfinished. */
+    public static BackendUnavailableException throttled(String reason) {
+        BackendUnavailableException exception = unfinished("the backend takes no more calls for now: " + reason);
+        exception.throttled = true;
+        return exception;
+    }
+
+    /** Whether it was made by {@link #throttled}. */
+    public boolean isThrottled() {
+        return throttled;
     }
 
     /** Whether it was made by {@link #unfinished}. */

@@ -376,7 +376,7 @@ public final class DriftWatch implements Controller {
             context.report().observed(found.problem());
             return interval;
         } catch (BackendRefusedException | BackendUnavailableException e) {
-            Cause cause = e instanceof BackendRefusedException ? Cause.OTHER : Cause.NO_ANSWER;
+            Cause cause = e instanceof BackendUnavailableException failure ? Cause.of(failure) : Cause.OTHER;
             String reason = "the device could not be read, so its last import is kept: " + e.getMessage();
             coverage = Coverage.NONE;
             context.report().unverified(cause, reason);
@@ -449,7 +449,7 @@ public final class DriftWatch implements Controller {
     }
 
     private Duration pauseAfter(Cause failure) {
-        return failure == Cause.NO_ANSWER ? retryPause(++failures) : interval;
+        return failure == Cause.NO_ANSWER || failure == Cause.UNCOMPARED ? retryPause(++failures) : interval;
     }
 
     private List<Revocation> findRevoked() {

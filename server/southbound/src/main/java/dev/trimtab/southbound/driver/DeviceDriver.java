@@ -169,6 +169,7 @@ final class DeviceDriver implements Driver {
             provisional = null;
         }
         setAside.retry(false);
+        saver.connected();
         begun = backend.session();
         Optional<Observed> found = identify();
         boolean isComparable = context.sent().unconfirmed().isEmpty()
@@ -281,12 +282,20 @@ final class DeviceDriver implements Driver {
 
     @Override
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
-        return planner(context.state(goal.now()))
-                .plan(
-                        goal,
-                        goal.changes(context),
-                        context.claimsOn(goal.to()),
-                        !goal.to().revision().equals(withoutOldValues));
+        DevicePlanner planner = planner(context.state(goal.now()));
+        Plan plan;
+        try {
+            plan = planner.plan(
+                    goal,
+                    goal.changes(context),
+                    context.claimsOn(goal.to()),
+                    !goal.to().revision().equals(withoutOldValues));
+        } catch (BackendRefusedException e) {
+            planner.reads().requireUnthrottled(); // the missing read may be the cause
+            throw e;
+        }
+        planner.reads().requireUnthrottled();
+        return plan;
     }
 
     @Override
@@ -362,6 +371,7 @@ final class DeviceDriver implements Driver {
         DeliveryState state = context.state(goal.now());
         var readBack = new ReadBack(state, plan.reads());
         ReadBack.Before before = readBack.before(plan);
+        plan.reads().requireUnthrottled();
         try {
             Evidence evidence =
                     sender.send(goal, planner(state).parts(plan), commit, () -> readBack.after(plan, before));

@@ -50,6 +50,9 @@ public final class DeviceReads {
     /** Whether a read has timed out. */
     private boolean isSilent;
 
+    /** The device's answer to an optional read, if that was to come back later. */
+    private @Nullable BackendUnavailableException throttling;
+
     private final Map<Path, List<Reading>> answers = new HashMap<>();
     private final Map<Path, PresentTree> trees = new HashMap<>();
 
@@ -77,8 +80,12 @@ public final class DeviceReads {
     /** A read whose failure blocks no change; empty if the device cannot be read. A change waits for one timeout at most. */
     public Optional<PresentTree> optional(Read<PresentTree> read) {
         try {
-            return isSilent ? Optional.empty() : Optional.of(read.get());
+            return isSilent || throttling != null ? Optional.empty() : Optional.of(read.get());
         } catch (BackendRefusedException | BackendUnavailableException | RuntimeException e) {
+            if (e instanceof BackendUnavailableException failure && failure.isThrottled()) {
+                throttling = failure;
+                return Optional.empty();
+            }
             isSilent = e instanceof BackendUnavailableException failure && failure.isUnanswered();
             log.atLevel(e instanceof BackendRefusedException ? Level.DEBUG : Level.WARN)
                     .addKeyValue("target", id)
@@ -86,6 +93,20 @@ public final class DeviceReads {
                     .log("the device cannot be read at a change");
             return Optional.empty();
         }
+    }
+
+    /** Fails if the device has throttled an optional read. It can be read later, so a change waits for that. */
+    public void requireUnthrottled() throws BackendUnavailableException {
+        if (throttling != null) {
+            throw throttling;
+        }
+    }
+
+    /** Lets optional reads try again. Returns whether the device had throttled one. */
+    public boolean resumeAfterThrottling() {
+        boolean wasThrottled = throttling != null;
+        throttling = null;
+        return wasThrottled;
     }
 
     /** As {@link PresentTree#isUnderstood}. An exact read that has only the top nodes of other modules says that ours are empty. */

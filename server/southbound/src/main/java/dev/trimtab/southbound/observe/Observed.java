@@ -135,7 +135,7 @@ public sealed interface Observed {
         } catch (BackendRefusedException e) {
             return new Unknown(Cause.UNREADABLE, "the backend does not tell what it has: " + e.getMessage());
         } catch (BackendUnavailableException e) {
-            return new Unknown(Cause.NO_ANSWER, "the backend could not be compared: " + e.getMessage());
+            return new Unknown(Cause.of(e), "the backend could not be compared: " + e.getMessage());
         }
     }
 }

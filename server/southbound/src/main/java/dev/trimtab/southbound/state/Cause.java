@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import java.util.Locale;
 
 /** The code beside a backend's last error, for programs. */
@@ -20,6 +21,11 @@ public enum Cause {
     UNDONE_IMPORT,
     OBSERVED,
     OTHER;
+
+    /** Why a comparison has failed. A backend that limits its calls has answered. */
+    public static Cause of(BackendUnavailableException failure) {
+        return failure.isThrottled() ? UNCOMPARED : NO_ANSWER;
+    }
 
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

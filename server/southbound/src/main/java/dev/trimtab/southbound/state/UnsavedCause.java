@@ -7,7 +7,9 @@ public enum UnsavedCause {
     /** The server does not save this device. */
     OFF,
     WAITING,
-    FAILED;
+    FAILED,
+    /** It is not known whether the device saves by itself. */
+    UNKNOWN;
 
     public String word() {
         return Ascii.toLowerCase(name());

@@ -61,6 +61,11 @@ class StartupSaverTest {
 
     private record Device(boolean savesAfterSet, Startup compareStartup) implements Backend {
         @Override
+        public Saving saving() {
+            return savesAfterSet ? Saving.AFTER_SET : Saving.BY_DEVICE;
+        }
+
+        @Override
         public void set(BackendChange change) {
             throw new AssertionError("a dry run has changed the device");
         }

@@ -48,7 +48,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         try {
             answer = get(places, DataType.CONFIG);
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED || GnmiBackend.isThrottling(e.getStatus())) {
                 throw GnmiBackend.translated(e);
             }
             return Optional.empty();

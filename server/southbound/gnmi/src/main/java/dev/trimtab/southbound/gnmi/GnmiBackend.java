@@ -153,6 +153,12 @@ final class GnmiBackend implements Backend {
         send(withTerm -> request(change, withTerm));
     }
 
+    /** gNMI has no way to ask. */
+    @Override
+    public Saving saving() {
+        return Saving.UNKNOWN;
+    }
+
     /** As EOS takes it: a command under the origin {@code cli}. */
     @Override
     public void save(long term) throws BackendRefusedException, BackendUnavailableException {
@@ -212,8 +218,7 @@ final class GnmiBackend implements Backend {
                     .set(request);
         } catch (StatusRuntimeException e) {
             String reason = String.valueOf(e.getStatus().getDescription());
-            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
-                    && TOO_LARGE.matcher(reason).find()) {
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED && !isThrottling(e.getStatus())) {
                 throw tooLarge(request, reason);
             }
             if (values.paths().profile().habits().contains(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
@@ -496,6 +501,12 @@ final class GnmiBackend implements Backend {
                         .setSampleInterval(telemetry.interval().toNanos());
     }
 
+    /** SR Linux allows 60 calls a minute by default, and 20 at a time. */
+    static boolean isThrottling(Status status) {
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && !TOO_LARGE.matcher(String.valueOf(status.getDescription())).find();
+    }
+
     private static boolean isRepeated(@Nullable Metadata trailers) {
         return trailers != null && SetExtension.REFUSAL_REPEATED.equals(trailers.get(REFUSAL));
     }
@@ -535,7 +546,11 @@ final class GnmiBackend implements Backend {
                                 || String.valueOf(status.getDescription()).startsWith("Network closed")
                         ? new BackendUnavailableException("the connection has ended before its answer", true)
                         : new BackendUnavailableException(reason);
-            case OK, RESOURCE_EXHAUSTED, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);
+            case RESOURCE_EXHAUSTED ->
+                isThrottling(status)
+                        ? BackendUnavailableException.throttled(reason)
+                        : new BackendUnavailableException(reason);
+            case OK, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);
         };
     }
 

@@ -260,6 +260,13 @@ final class Datastores {
         return settings.savesStartup() && profile.needsSave(session);
     }
 
+    Backend.Saving saving() {
+        if (profile.needsSave(session)) {
+            return saves() ? Backend.Saving.AFTER_SET : Backend.Saving.OFF;
+        }
+        return profile.savesByItself() ? Backend.Saving.BY_DEVICE : Backend.Saving.UNKNOWN;
+    }
+
     private void save() throws IOException, BackendRefusedException, BackendUnavailableException {
         try {
             if (saves()) {

@@ -81,8 +81,8 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
-    public boolean savesAfterSet() {
-        return connection.live().filter(live -> live.datastores().saves()).isPresent();
+    public Saving saving() {
+        return connection.live().map(live -> live.datastores().saving()).orElse(Saving.UNKNOWN);
     }
 
     @Override

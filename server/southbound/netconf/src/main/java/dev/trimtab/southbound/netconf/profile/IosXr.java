@@ -15,6 +15,11 @@ final class IosXr implements Profile {
     }
 
     @Override
+    public boolean savesByItself() {
+        return true;
+    }
+
+    @Override
     public boolean isShownBy(String capability) {
         return capability.startsWith("http://cisco.com/ns/yang/Cisco-IOS-XR-");
     }

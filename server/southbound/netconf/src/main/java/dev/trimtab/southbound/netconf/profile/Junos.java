@@ -30,6 +30,11 @@ record Junos(boolean isNative) implements Profile {
     }
 
     @Override
+    public boolean savesByItself() {
+        return true;
+    }
+
+    @Override
     public boolean isShownBy(String capability) {
         return capability.startsWith("http://xml.juniper.net/netconf/junos/");
     }

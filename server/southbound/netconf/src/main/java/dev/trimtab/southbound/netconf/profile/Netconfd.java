@@ -17,6 +17,11 @@ final class Netconfd implements Profile {
     }
 
     @Override
+    public boolean savesByItself() {
+        return true;
+    }
+
+    @Override
     public boolean isShownBy(String capability) {
         return capability.contains("module=yuma");
     }

@@ -9,6 +9,7 @@ public final class Profiles {
             new Junos(false),
             new IosXe(),
             new IosXr(),
+            new NxOs(),
             new SrOs(),
             new Huawei(),
             new Netopeer2(),

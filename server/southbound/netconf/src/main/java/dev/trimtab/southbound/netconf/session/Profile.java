@@ -56,6 +56,11 @@ public interface Profile {
         return session.has("startup");
     }
 
+    /** Whether a device that needs no {@link #save} is known to keep each commit. RFC 6241 does not demand that. */
+    default boolean savesByItself() {
+        return false;
+    }
+
     /** Makes the running configuration outlast a restart. */
     default void save(NetconfSession session) throws IOException, RpcException {
         session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
