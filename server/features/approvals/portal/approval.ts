@@ -5,6 +5,7 @@ import { Events, isAbout } from '@portal/api/events';
 import { Session } from '@portal/api/session';
 import { editsOf } from '@portal/api/transactions';
 import { Basket } from '@portal/api/basket';
+import { refusalsOf } from '@portal/model/review';
 import { AcceptEffects } from '@portal/ui/accept-effects';
 import { Ago } from '@portal/ui/ago';
 import { Attempt } from '@portal/ui/attempt';
@@ -12,8 +13,10 @@ import { ConfirmWithin } from '@portal/ui/confirm-within';
 import { EditsTable } from '@portal/ui/edits-table';
 import { EffectsNote } from '@portal/ui/effects-note';
 import { latest } from '@portal/ui/latest';
+import { OverwritesNote, overwritesOf } from '@portal/ui/overwrites-note';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
+import { RefusalsNote } from '@portal/ui/refusals-note';
 import { renewal } from '@portal/ui/renewal';
 import { WarningsNote } from '@portal/ui/warnings-note';
 import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
@@ -21,7 +24,7 @@ import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink, WarningsNote],
+  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, WarningsNote],
   templateUrl: './approval.html',
   styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })
@@ -48,6 +51,8 @@ export class ApprovalPage {
   /** The same object as long as nothing is new, so that the table is not drawn again. */
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
+  protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));
+  protected readonly overwrites = computed(() => overwritesOf(this.shown()?.previews));
   protected readonly text = (value: unknown) => JSON.stringify(value) ?? 'nothing';
   protected readonly me = computed(() => this.session.person()?.name);
   protected readonly mayCommit = computed(() => !!this.shown()?.mayCommit);

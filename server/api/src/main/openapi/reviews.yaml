@@ -499,6 +499,7 @@ components:
               edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
               migrated: {$ref: '#/components/schemas/ApiMigrated'}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
+        previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What backends would do now, as in a dry run; only where its author or a reviewer reads one open request.'}
         warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and the warnings of a dry run; only where one open request is read.'}
         not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: 'As in the answer to a dry run; only where one open request is read.'}
         transaction: {type: integer, format: int64, description: The transaction that committed the request; only when a single request is read.}

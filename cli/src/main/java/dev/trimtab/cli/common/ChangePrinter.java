@@ -61,6 +61,10 @@ public final class ChangePrinter {
                 .toList();
     }
 
+    public List<String> previews(List<ApiPreviewDto> previews) {
+        return ChangeText.previews(previews).stream().map(this::coloured).toList();
+    }
+
     public List<String> effects(List<ApiEffectDto> effects) {
         return ChangeText.effects(effects).stream().map(this::coloured).toList();
     }

@@ -58,6 +58,7 @@ final class RequestText {
                         request.editGroups() == null
                                 ? printer.difference(request.changesOrEmpty())
                                 : printer.groups(request.editGroupsOrEmpty()))
+                .addAll(printer.previews(request.previewsOrEmpty()))
                 .addAll(printer.notInEffect(request.notInEffectOrEmpty()))
                 .addAll(printer.effects(request.effectsOrEmpty()))
                 .toList();

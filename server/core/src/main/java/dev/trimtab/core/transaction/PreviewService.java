@@ -96,7 +96,8 @@ public final class PreviewService {
                 : Notices.NONE;
     }
 
-    private Preview preview(Principal principal, Map<TargetId, TargetChange> changes) {
+    /** Somebody else's difference on the present configurations, as far as the principal may read it. */
+    public Preview preview(Principal principal, Map<TargetId, TargetChange> changes) {
         var command = new Command(principal, DestructiveEffects.operations(changes));
         return preview(command, _ -> command.operations());
     }

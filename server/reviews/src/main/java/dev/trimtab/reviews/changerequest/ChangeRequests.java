@@ -4,6 +4,7 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.VisibleChanges;
@@ -203,6 +204,25 @@ public final class ChangeRequests {
         return view.status().isOpen() && !view.request().callsAction()
                 ? kernel.transactions().previews().notices(principal, requests.changes(view.request()))
                 : Notices.NONE;
+    }
+
+    /** What an open request would change now, for its backends' previews. Those reach devices, so a mere reader gets nothing. */
+    public Map<TargetId, TargetChange> previewed(Principal principal, View view) {
+        ChangeRequest request = view.request();
+        boolean takesPart = view.mayDecide() || view.mayWithdraw() || mayCommit(principal, request.id());
+        if (!takesPart || !view.status().isOpen() || request.callsAction()) {
+            return Map.of();
+        }
+        Map<TargetId, TargetChange> stored = requests.changes(request);
+        if (stored.keySet().stream()
+                .allMatch(target -> kernel.targets().backends(target).isEmpty())) {
+            return Map.of();
+        }
+        Preview preview = kernel.transactions().previews().preview(principal, stored);
+        boolean isValid = preview.refused().isEmpty() && preview.broken().isEmpty();
+        Map<TargetId, TargetChange> now = new HashMap<>(isValid ? preview.changes() : Map.of());
+        stored.forEach((target, change) -> now.computeIfPresent(target, (_, one) -> one.with(change.lineage())));
+        return now;
     }
 
     /** Approves or rejects a request. An approval can be turned into a rejection until the commit. A submitted change set is gone then. */

@@ -91,7 +91,10 @@ public record ChangeRequestResource(
     }
 
     public ApprovalDto get(Call<?> call) {
-        return whole(call.principal(), named(call));
+        Principal principal = call.principal();
+        View view = named(call);
+        return whole(principal, view)
+                .withPreviews(sets.changes().previews(principal, requests.previewed(principal, view), false));
     }
 
     public void withdraw(Call<?> call) {
