@@ -119,6 +119,10 @@ paths:
           in: query
           description: Id of one of your change sets, which the operations are tried on; only with `dry-run`.
           schema: {type: string}
+        - name: compare
+          in: query
+          description: Also checks the backends for drift at the places of the operations, whether or not those change anything; only with `dry-run`.
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:

@@ -2,6 +2,8 @@ package dev.trimtab.southbound;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;
@@ -21,11 +23,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the drift of a target's backends, as far as a principal may read it. Thread-safe. */
 public record BackendDrift(Backends backends, ReadService reads) {
+    private static final int COMPARED_AT_ONCE = 50;
+
     /**
      * The comparison of one backend, as one principal may see it.
      *
@@ -47,6 +54,38 @@ public record BackendDrift(Backends backends, ReadService reads) {
     /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */
     public List<VisibleDrift> compare(Principal principal, TargetId target) {
         return visible(reads.read(principal, Action.READ, target), backends.drift(target));
+    }
+
+    /**
+     * Compares the backends now at the places that some operations write, and changes nothing.
+     *
+     * @param changes of the operations' dry run
+     * @return only the targets that differ there, or of which that is not known
+     */
+    public List<PlaceDrift> at(Principal principal, List<Operation> operations, Map<TargetId, TargetChange> changes) {
+        return operations.stream()
+                .collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .filter(one -> backends.drives(one.getKey()))
+                .gather(Gatherers.mapConcurrent(
+                        COMPARED_AT_ONCE,
+                        one -> at(principal, one.getKey(), one.getValue(), changes.get(one.getKey()))))
+                .filter(PlaceDrift::hasFindings)
+                .toList();
+    }
+
+    private PlaceDrift at(
+            Principal principal, TargetId target, List<Operation> operations, @Nullable TargetChange change) {
+        VisibleTarget visible = reads.find(principal, Action.READ, target).orElse(null);
+        if (visible == null) {
+            return PlaceDrift.unknown(target, "you may not read the target");
+        }
+        if (change != null && change.migrated().isPresent()) {
+            return PlaceDrift.unknown(target, "the change gives it another model");
+        }
+        var places = new WrittenPlaces(visible, operations, change == null ? List.of() : change.edits());
+        return PlaceDrift.of(target, places, visible(visible, backends.drift(target)), places.unmanaged(backends));
     }
 
     /** The results of the last comparisons, which asks no backend. */

@@ -114,9 +114,13 @@ class DeviceProfilesTest {
     }
 
     private Clients.Answer change(String operation, String path, String value) {
-        String body = "{'operations':[{'operation':'%s','target':'%s','path':'%s'%s}]}"
+        return clients.rest(
+                "POST", "/api/v1/transactions", body(operation, path, value).replace('\'', '"'), "wait=30");
+    }
+
+    private String body(String operation, String path, String value) {
+        return "{'operations':[{'operation':'%s','target':'%s','path':'%s'%s}]}"
                 .formatted(operation, target, path, value.isEmpty() ? "" : ",'value':" + value);
-        return clients.rest("POST", "/api/v1/transactions", body.replace('\'', '"'), "wait=30");
     }
 
     private void applied(String operation, String path, String value) {
@@ -379,5 +383,95 @@ class DeviceProfilesTest {
             ok("DELETE", "/api/v1/targets/" + target, "");
             assertThat(device.sets()).isZero();
         }
+    }
+
+    @Test
+    void rateLimitOfSrLinuxDelaysAChangeAndCostsNeitherItsUndoNorItsReadBack() throws IOException {
+        try (var device = new VendorDevice(Vendor.SR_LINUX, model)) {
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'eth0/1','mtu':1500}]}}");
+            connect(device.port(), profile(Vendor.SR_LINUX));
+            applied("update", "/vlan[id=1]", "{'name':'one'}");
+            awaitWords("/api/v1/targets/" + target, "in-sync");
+
+            for (int calls = 0; calls < 3; calls++) {
+                device.throttle(calls, 1);
+                JsonNode answer = change("update", PORT, "{'mtu':9000}").body();
+                assertThat(answer.at("/targets/0/status").asText())
+                        .as("%s", answer)
+                        .isEqualTo("applied");
+                ok("POST", "/api/v1/transactions/" + answer.path("transaction") + "/rollback", "");
+                assertThat(device.inside().configuration(VendorDevice.TARGET).orElseThrow())
+                        .contains("1500");
+            }
+            assertThat(device.refusals()).hasSize(3);
+
+            device.throttle(0, Integer.MAX_VALUE);
+            assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "")
+                            .path("known")
+                            .asBoolean())
+                    .isFalse();
+            assertThat(state().path("cause").asText()).isNotEqualTo("no-answer");
+            clients.rest("PUT", "/api/v1/targets/" + target + "/data?path=/box:host/name", "\"leaf\"", "");
+            awaitWords("/api/v1/targets/" + target, "\"sync\":\"pending\"", "takes no more calls for now: rate limit");
+            device.throttle(0, 0);
+            awaitWords("/api/v1/targets/" + target, "in-sync");
+        }
+    }
+
+    @Test
+    void deviceThatIsNotKnownToSaveSaysSoUntilASettingTells() throws IOException {
+        try (var device = SimulatedDevice.start(model, 0)) {
+            connect(device.port(), "'profile':'standard'");
+            awaitWords("/api/v1/targets/" + target, "not known to save");
+
+            ok("PATCH", "/api/v1/targets/" + target, "{'connection':{'save':'by-device'}}");
+
+            await().atMost(PATIENCE).until(() -> !state().has("unsaved"));
+        }
+    }
+
+    @Test
+    void dryRunComparesOnlyThePlacesOfItsOperations() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            applied(
+                    "update",
+                    "/ports",
+                    "{'port':[{'name':'a','mtu':9000,'ethernet':{'speed':10}},{'name':'b','mtu':9000}]}");
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'a','mtu':1400},{'name':'c'}]}}");
+            String mtu = "/ports/port[name=a]/mtu";
+
+            assertThat(compared("update", "/box:ports/port[name=*]", "{'mtu':9000}")
+                            .findValuesAsText("path"))
+                    .containsExactly(mtu);
+            assertThat(compared("replace", "/ports/port[name=a]", "{'mtu':9000,'ethernet':{'speed':10}}")
+                            .findValuesAsText("before"))
+                    .containsExactly("1400");
+            assertThat(compared("update", "/ports/port[name=a]", "{'ethernet':{'speed':10}}"))
+                    .isEmpty();
+            assertThat(compared("update", mtu, "9100"))
+                    .as("the change overwrites it")
+                    .isEmpty();
+            assertThat(compared("delete", "/ports/port[name=c]", "")
+                            .at("/0/unmanaged/0")
+                            .asText())
+                    .isEqualTo("/ports/port[name=c]");
+            assertThat(compared("delete", "/ports/port[name=d]", "")).isEmpty();
+            assertThat(device.inside().configuration(VendorDevice.TARGET).orElseThrow())
+                    .contains("1400");
+
+            device.inside().stop();
+            assertThat(compared("update", mtu, "9000").at("/0/unknown").asText())
+                    .isNotEmpty();
+            assertThat(clients.rest("POST", "/api/v1/transactions?compare=true", "{}", "")
+                            .body()
+                            .toString())
+                    .contains("is for a dry run");
+        }
+    }
+
+    private JsonNode compared(String operation, String path, String value) {
+        return ok("POST", "/api/v1/transactions?dry-run=true&compare=true", body(operation, path, value))
+                .path("drift");
     }
 }

@@ -19,6 +19,7 @@ import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.contract.common.ApiOverwriteDto;
 import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.common.ApiPlaceDriftDto;
 import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
@@ -38,6 +39,7 @@ import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
@@ -336,6 +338,15 @@ public final class Changes {
                         preview.conflicts(),
                         one -> new ApiOverwriteDto(
                                 one.path().toString(), raw(one.device()), raw(one.configured()), raw(one.next())))));
+    }
+
+    /** The drift at the places of a dry run's operations; null for none. */
+    @Nullable List<ApiPlaceDriftDto> drift(Principal principal, List<Operation> operations, CommitResult tried) {
+        return nullIfEmpty(each(
+                backends.drift().at(principal, operations, tried.targets()),
+                one -> new ApiPlaceDriftDto(one.target().value(), TransactionJson.edits(one.edits()))
+                        .withUnmanaged(nullIfEmpty(each(one.unmanaged(), Path::toString)))
+                        .withUnknown(nullIfEmpty(one.unknown()))));
     }
 
     /** The destructive effects of a valid change set; null for none. */

@@ -41,6 +41,10 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
             throw Json.malformed("a transaction has no tag; name the expected revisions in the body's 'revisions'");
         }
         WriteOptions options = changes.options(call);
+        boolean compares = call.query().truth("compare", false);
+        if (compares && !options.dryRun()) {
+            throw Json.malformed("'compare' is for a dry run");
+        }
         List<Operation> drafts = drafts(call.query(), call.principal(), options);
         var request = TransactionRequest.of(
                 ctx.bodyAsBytes(),
@@ -55,6 +59,9 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                 call.ctx(), call.principal(), result, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
             answer = answer.withGroups(EditGroups.of(answer.targets())).withMatched(request.matched());
+        }
+        if (compares) {
+            answer = answer.withDrift(changes.drift(call.principal(), request.all(), result));
         }
         List<String> warnings = Stream.concat(request.warnings().stream(), answer.warningsOrEmpty().stream())
                 .toList();
