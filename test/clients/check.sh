@@ -11,6 +11,7 @@ trimtab demo --rest-port 0 --gnmi-port 0 --stage switches,phone,service >demo.lo
 demo=$!
 trap 'kill $demo; wait $demo || true; rm -rf "$work"' EXIT
 
+"$home/test/tools/install.sh" --require pygnmi
 for client in ansible python typed; do
     "$home/distribution/clients.sh" "$work/client" $client
 done

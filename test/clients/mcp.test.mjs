@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 
 const sdk = createRequire(new URL('../../.tools/mcp/', import.meta.url));
 const { Client } = sdk('@modelcontextprotocol/sdk/client/index.js');
@@ -125,6 +126,22 @@ test("with an administrator's token", async t => {
     const first = await ask('get', { target, path: '/user' });
     const second = await ask('get', { target, path: '/user', cursor: first.next });
     assert.equal(new Set([...first.value, ...second.value].map(user => user.name)).size, 40);
+  });
+
+  await t.test('it sees drift, and that a backend would refuse a proposal', async () => {
+    const [target, path] = ['lyon-spine-2', '/interfaces/interface[name=eth1]/mtu'];
+    execFileSync('python', [fileURLToPath(new URL('colleague.py', import.meta.url)), target, '/interfaces/interface[name=eth1]', '{"mtu": 1400}']);
+
+    assert.equal((await ask('drift', { target, path })).edits[0].before, 1400);
+    assert.deepEqual((await ask('drift', { target, path: '/system' })).edits, []);
+    assert.ok((await ask('get', { target, path })).drift);
+    assert.equal((await ask('propose', { operations: [update(target, path, 9000)], comment: 'why' })).drift[0].edits[0].path, path);
+
+    const rate = update('acme', '/site[site-id=berlin]/device-group[device-group-id=cameras]/mbr/uplink', 1500000001);
+    const { request, refused } = await ask('propose', { operations: [rate], comment: 'why' });
+    assert.equal(refused[0].target, 'acme');
+    assert.match(trimtab('requests', 'show', request), /would refuse it/);
+    trimtab('requests', 'reject', request);
   });
 
   await t.test('a quoted key is refused', async () => {

@@ -67,6 +67,24 @@
       register: it
       failed_when: it.effects == [] or it.failed != (item == []) or it.changed == it.failed
 
+    - name: One task adds an entry with an allocated value, and removes it
+      trimtab.control.config:
+        target: sites
+        state: "{{ item[0] }}"
+        operations:
+          - {operation: allocate, path: "/site[name=berlin]/vlan[name=LAB]/id", value: {pool: 950..959}}
+          - {path: "/site[name=berlin]/vlan[name=LAB]", value: {name: LAB}}
+      loop: [[present, true, ["950"]], [present, false, ["950"]], [absent, true, []]]
+      register: it
+      failed_when: it is failed or it.changed != item[1] or it.allocated | map(attribute='value') | list != item[2]
+    - name: Absent deletes no more than the task sets
+      trimtab.control.config:
+        selector: role=leaf
+        state: absent
+        operations: [{path: /interfaces, value: {interface: [{name: eth4}]}}]
+      register: it
+      failed_when: it is changed or 'would delete more' not in it.msg
+
     - name: A proposal commits nothing
       trimtab.control.config:
         target: acme

@@ -41,6 +41,39 @@ class AnsibleTest(unittest.TestCase):
             closed.bind(("127.0.0.1", 0))
             self.shell(f"ansible-playbook '{HERE}/outcomes.yml' -e '{json.dumps({'closed': closed.getsockname()[1]})}'")
 
+    def test_drift(self):
+        self.shell(f"ansible-playbook '{HERE}/drift.yml' --diff")
+
+    def test_check_mode_knows_what_earlier_tasks_would_create(self):
+        printed = self.shell(f"ansible-playbook '{HERE}/check-mode.yml' --check --diff -v")
+
+        self.assertIn("@@ planned /user[name=a]", printed)
+        self.assertNotIn("hush", printed)
+
+    def test_inventory_options(self):
+        Path("more.trimtab.yml").write_text("""
+            plugin: trimtab.control.targets
+            selector: town
+            token: "{{ lookup('env', 'TRIMTAB_TOKEN') }}"
+            compose: {town: trimtab_labels.town}
+            keyed_groups: [{key: trimtab_model, prefix: kind}]
+            strict: false
+            cache: true
+            cache_plugin: ansible.builtin.jsonfile
+            cache_connection: cache
+        """)
+        label = "trimtab set -t system '/system/targets/target[name={}]/label[name=town]/value' {}".format
+        listing = "ansible-inventory -i more.trimtab.yml --list --output hosts.json"
+        self.shell(f"{label('lyon-leaf-1', 'new-york')}; {label('lyon-leaf-2', 'new_york')}")
+
+        self.assertIn("share the group", self.shell(listing))
+        self.shell(f"{label('lyon-leaf-3', 'new-york')}; {listing}")
+
+        cached = json.loads(Path("hosts.json").read_text())
+        self.assertEqual(cached["town_new_york"]["hosts"], ["lyon-leaf-1", "lyon-leaf-2"])
+        self.assertEqual(cached["kind_switch"], cached["town_new_york"])
+        self.assertIn("town", cached["_meta"]["hostvars"]["lyon-leaf-1"])
+
     def test_no_secret_is_logged(self):
         printed = self.shell(f"OLD=hush-hush NEW=hush-more ansible-playbook '{HERE}/secrets.yml' -vvvv --diff")
 

@@ -1,3 +1,3 @@
 requires_ansible: ">=2.14.0"
 action_groups:
-  all: [call, config, info]
+  all: [call, config, drift, info]

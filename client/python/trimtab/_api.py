@@ -81,6 +81,13 @@ class Api:
             Request("POST", url, {"path": path}, headers, arguments, TIMEOUT_SECONDS, is_idempotent=False)
         )
 
+    def settle_drift(self, how: str, **query: Any) -> Answer:
+        """Corrects or adopts the drift of one page of a selector's targets."""
+        is_dry_run = bool(query.get("dry_run"))
+        headers = {"Prefer": "request-approval"} if how == "adopt" and not is_dry_run else {}
+        url = _path("drift", how)
+        return self._send(Request("POST", url, _query(query), headers, None, TIMEOUT_SECONDS, is_idempotent=is_dry_run))
+
     def review(self, problem: dict[str, Any]) -> dict[str, str]:
         """The change request that a refusal names, with its page in the portal. Empty if it names none."""
         request = problem.get("approval")

@@ -2,33 +2,44 @@
 
 from __future__ import annotations
 
-import json
 import random
 import time
-from typing import Any
 
-from ._module import Module, TaskError, summary
+from . import _drift
+from ._earlier import Earlier
+from ._module import Json, Module, TaskError, given, summary
 from ._nodes import RefusedError
+from ._operations import operations_of
 from ._secrets import Secrets
 
-WAIT_SECONDS_MAX = 300
 ATTEMPTS_MAX = 20
 FAILED = ("refused", "pending", "unreachable", "differs")
-Json = dict[str, Any]
 
 
 def change(module: Module) -> None:
-    body = _body(module.params)
+    body = _body(module)
     if not body["operations"]:
         return
     module.secrets = Secrets(module.api, body["operations"])
+    if module.check_mode and module.params["earlier_tasks"]:
+        _predict(module, _present(module, Earlier(module, body["operations"]).preview()))
+        return
+    answer = _dry_run(module, body, compare=module.params["drift"] != "ignore")
+    findings = module.secrets.mask(answer.pop("drift", []))
+    corrected = _settle(module, findings)
+    if corrected and module.check_mode:
+        answer["previews"] = [one for one in answer.get("previews", []) if one["target"] not in corrected]
+    elif corrected:
+        answer, findings = _dry_run(module, body), [one for one in findings if one["target"] not in corrected]
+    drift_edits = len(module.diff)
     for attempt in range(1, ATTEMPTS_MAX + 1):
-        preview = _preview(module, body)
+        del module.diff[drift_edits:]
+        preview = _present(module, answer)
         try:
             if module.check_mode:
                 _predict(module, preview)
-            else:
-                _commit(module, body, preview)
+            elif not _commit(module, body, preview, findings):
+                del module.diff[drift_edits:]  # a dry run shows a secret that the token may not read as changed
             return
         except RefusedError as refusal:
             if module.params["propose"] and (review := module.api.review(refusal.problem)):
@@ -38,26 +49,45 @@ def change(module: Module) -> None:
             if not refusal.problem["type"].endswith("/conflict") or attempt == ATTEMPTS_MAX:
                 raise
         time.sleep(random.uniform(0, attempt / 4))  # somebody has changed a target since the dry run
+        answer = _dry_run(module, body)
 
 
-def _body(params: Json) -> Json:
-    if not 0 <= params["wait"] <= WAIT_SECONDS_MAX:
-        raise TaskError(f"wait must be 0 to {WAIT_SECONDS_MAX} seconds")
-    if params["undo_if_refused"] and (params["propose"] or not params["wait"]):
+def _body(module: Module) -> Json:
+    params, wait = module.params, module.wait_seconds()
+    if params["undo_if_refused"] and (params["propose"] or not wait):
         raise TaskError("undo_if_refused needs a wait, and cannot be used with propose")
-    operations = [_operation(number, one, params) for number, one in enumerate(params["operations"], 1)]
-    return {"operations": operations} | _given(params, "comment")
+    if params["drift"] == "correct" and (params["propose"] or params["no_overwrite"]):
+        raise TaskError("drift: correct overwrites the backend, so it cannot be used with propose or no_overwrite")
+    return {"operations": operations_of(params)} | given(params, "comment")
 
 
-def _operation(number: int, operation: Json, params: Json) -> Json:
-    where = _given(operation, "target", "selector") or _given(params, "target", "selector")
-    if not any(name.strip() for name in where.values()):
-        raise TaskError(f"operation {number} has neither a target nor a selector")
-    return where | _given(operation, "operation", "path", "value")
+def _dry_run(module: Module, body: Json, compare: bool = False) -> Json:
+    flags = _flags(module, "propose", "no_overwrite")
+    try:
+        return dict(module.api.transact(body, dry_run=True, compare=compare or None, **flags).body)
+    except RefusedError as refusal:
+        module.result["may_need_earlier_tasks"] = refusal.status in (400, 404, 422) or "violations" in refusal.problem
+        raise
 
 
-def _preview(module: Module, body: Json) -> Json:
-    answer = module.api.transact(body, dry_run=True, **_flags(module, "propose", "no_overwrite")).body
+def _settle(module: Module, findings: list[Json]) -> list[str]:
+    """Reports or corrects the drift at the task's places. Returns the targets that it corrects."""
+    if module.params["drift"] == "ignore":
+        return []
+    if module.params["drift"] == "report":
+        _drift.report(module, findings)
+        return []
+    if entries := _drift.places_of(findings, "unmanaged"):
+        raise TaskError(f"Trimtab deletes only what it manages, so import this first: {summary(entries)}")
+    _drift.report(module, [one for one in findings if not one["edits"]])
+    if drifted := [one["target"] for one in findings if one["edits"]]:
+        _drift.correct(module, _drift.by_name(drifted), within=findings)
+    module.result["drift"] = findings
+    return drifted
+
+
+def _present(module: Module, answer: Json) -> Json:
+    """Puts a dry run into the result, and returns it masked."""
     if not module._diff:
         answer["targets"] = [target | {"edits": []} for target in answer["targets"]]  # masking them costs requests
     preview: Json = module.secrets.mask(answer | {"groups": []})
@@ -65,35 +95,18 @@ def _preview(module: Module, body: Json) -> Json:
         module.warn(warning)
     if remarks := [one for one in preview.get("not-in-effect", []) if one["status"] != "not-needed"]:
         module.warn("not in effect: " + summary([f"{one['target']} {one['path']}: {one['reason']}" for one in remarks]))
-    if module._diff:
-        module.result["diff"] = [
-            _diff(one["target"], edit) for one in preview["targets"] for edit in one.get("edits", [])
-        ]
-    module.result["targets"] = [_given(target, "target") for target in preview["targets"]]
-    _check_effects(module, preview, "nothing is changed, because the change has")
+    for one in preview["targets"]:
+        module.show(one["target"], one.get("edits", []))
+    module.result["targets"] = [given(target, "target") for target in preview["targets"]]
+    module.result["allocated"] = preview.get("allocated", [])
+    module.require_allowed(preview.get("effects", []), "nothing is changed, because the change has")
     return preview
-
-
-def _diff(target: str, edit: Json) -> Json:
-    """Prepared text, because Ansible would show nothing for a secret that is masked on both sides."""
-    lines = [f"@@ {target} {edit['path']}"]
-    for sign, side in (("-", "before"), ("+", "after")):
-        if side in edit:
-            lines += [sign + line for line in json.dumps(edit[side], indent=2, ensure_ascii=False).splitlines()]
-    return {"prepared": "\n".join(lines) + "\n"}
-
-
-def _check_effects(module: Module, answer: Json, outcome: str) -> None:
-    effects = module.result["effects"] = answer.get("effects", [])
-    if others := [effect for effect in effects if effect["kind"] not in module.params["allow_effects"]]:
-        texts = summary([f"{one['target']} {one['system']}: {one['text']} ({one['kind']})" for one in others])
-        raise TaskError(f"{outcome} destructive effects that allow_effects does not list: {texts}")
 
 
 def _predict(module: Module, preview: Json) -> None:
     """Fails where the commit would."""
     objections = preview.get("objections", [])
-    module.result["changed"] = preview["changed"]
+    module.result["changed"] |= preview["changed"]
     reasons = [one["detail"] for one in objections if one["outcome"] == "deny" or not module.params["propose"]]
     reasons += [f"{one['target']}: {one['text']}" for one in preview.get("previews", []) if one["outcome"] == "refused"]
     if reasons:
@@ -102,10 +115,11 @@ def _predict(module: Module, preview: Json) -> None:
 
 def _preconditions(preview: Json) -> Json:
     revisions = {one["target"]: one.get("previous-revision", one["revision"] - 1) for one in preview["targets"]}
-    return {"revisions": revisions} | _given(preview, "matched")
+    return {"revisions": revisions} | given(preview, "matched")
 
 
-def _commit(module: Module, body: Json, preview: Json) -> None:
+def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> bool:
+    """Returns whether the configuration has changed."""
     wait = 0 if module.params["propose"] else module.params["wait"]
     flags = _flags(module, "propose", "undo_if_refused", "no_overwrite")
     try:
@@ -113,32 +127,43 @@ def _commit(module: Module, body: Json, preview: Json) -> None:
     except RefusedError as refusal:
         is_refused = refusal.problem["type"].endswith("/refused")
         if is_refused and preview["changed"]:
-            module.result |= {"changed": True} | _given(refusal.problem, "transaction")
+            module.result |= {"changed": True} | given(refusal.problem, "transaction")
         elif is_refused:
             module.warn("an earlier transaction was refused, which this task does not undo; use trimtab undo")
         raise
-    module.result |= _given(answer, "changed", "transaction")
-    if not answer["changed"]:
-        module.result.pop("diff", None)  # a dry run shows a secret that the token may not read as changed
+    module.result["changed"] |= answer["changed"]
     answer = module.secrets.mask(answer)
-    module.result["targets"] = answer["targets"]
+    module.result |= given(answer, "transaction", "targets") | {"allocated": answer.get("allocated", [])}
     for warning in answer.get("warnings", []):
         module.warn(warning)
-    _check_effects(module, answer, "the change is committed, and unlike its dry run it has")
+    module.require_allowed(answer.get("effects", []), "the change is committed, and unlike its dry run it has")
     failures = []
+    changed = {one["target"] for one in preview["targets"]} if answer["changed"] else set()
     for target in answer["targets"] if wait else []:
-        outcome = ": ".join(_given(target, "target", "status", "reason").values())
+        if target["target"] not in changed and _has_only_drifted(module, target, findings):
+            continue
+        outcome = ": ".join(given(target, "target", "status", "reason").values())
         if target.get("status") in FAILED:
             failures.append(outcome)
         elif target.get("status", "applied") != "applied" or "reason" in target:
             module.warn(outcome)
     if failures:
         raise TaskError(f"the configuration is stored, but was not applied within {wait} s: {summary(failures)}")
+    return bool(answer["changed"])
+
+
+def _has_only_drifted(module: Module, target: Json, findings: list[Json]) -> bool:
+    """The status `differs` is about the whole target. It counts if the backend never took the task's values."""
+    if target.get("status") != "differs" or module.params["drift"] == "ignore":
+        return False
+    finding = next((one for one in findings if one["target"] == target["target"]), None)
+    if finding is None:
+        return True
+    last = module.api.get("transactions", target=target["target"], limit=1).body["transactions"]
+    return not any(
+        one["target"] == target["target"] and one.get("status") == "differs" for t in last for one in t["targets"]
+    )
 
 
 def _flags(module: Module, *names: str) -> Json:
     return {name: True for name in names if module.params[name]}
-
-
-def _given(members: Json, *names: str) -> Json:
-    return {name: members[name] for name in names if members.get(name) is not None}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from typing import Any
 
@@ -12,6 +13,8 @@ from ._nodes import NoAnswerError, RefusedError
 from ._secrets import MASK, Secrets
 
 NAMED_MAX = 10
+WAIT_SECONDS_MAX = 300
+Json = dict[str, Any]
 CONNECTION = {
     name: {
         "type": "path" if name.endswith("_file") else "str",
@@ -26,6 +29,10 @@ class TaskError(Exception):
     """The task has failed, for the reason in the message."""
 
 
+class SkipError(Exception):
+    """Check mode cannot tell what the task would do, for the reason in the message."""
+
+
 class Module(AnsibleModule):  # type: ignore[misc]
     """Any value may be a secret, so the arguments go neither to the system log nor into the result.
 
@@ -34,6 +41,7 @@ class Module(AnsibleModule):  # type: ignore[misc]
 
     def __init__(self, options: dict[str, Any], **rules: Any) -> None:
         self.result: dict[str, Any] = {"changed": False, "invocation": {"module_args": {}}}
+        self.diff: list[Json] = []
         super().__init__(argument_spec=CONNECTION | options, **rules)
 
     def _load_params(self) -> None:
@@ -53,7 +61,7 @@ class Module(AnsibleModule):  # type: ignore[misc]
         """Ansible calls this with the arguments."""
 
     def fail_json(self, msg: str, **kwargs: Any) -> None:
-        super().fail_json(msg=msg, **(self.result | kwargs))
+        super().fail_json(msg=msg, **(self._outcome() | kwargs))
 
     def run(self, task: Callable[[Module], None]) -> None:
         try:
@@ -65,9 +73,14 @@ class Module(AnsibleModule):  # type: ignore[misc]
                 task(self)
             except RefusedError as refusal:
                 self._fail_for(self.secrets.mask(refusal.problem))
+        except SkipError as reason:
+            self.result |= {"skipped": True, "msg": str(reason)}
         except (TaskError, UsageError, NoAnswerError, RefusedError) as error:
             self.fail_json(str(error))
-        self.exit_json(**self.result)
+        self.exit_json(**self._outcome())
+
+    def _outcome(self) -> Json:
+        return self.result | ({"diff": self.diff} if self.diff else {})
 
     def _fail_for(self, problem: dict[str, Any]) -> None:
         message = problem.get("detail", problem["type"])
@@ -81,6 +94,26 @@ class Module(AnsibleModule):  # type: ignore[misc]
             details["detail"] = problem["detail"]
         self.fail_json(message, **details, **review)
 
+    def wait_seconds(self) -> int:
+        if not 0 <= self.params["wait"] <= WAIT_SECONDS_MAX:
+            raise TaskError(f"wait must be 0 to {WAIT_SECONDS_MAX} seconds")
+        return int(self.params["wait"])
+
+    def show(self, target: str, edits: list[Json], side: str = "") -> None:
+        """Adds masked edits to the diff, as prepared text: Ansible shows nothing for two masks that are equal."""
+        for edit in edits if self._diff else []:
+            lines = [f"@@ {target} {edit['path']} {side}".rstrip()]
+            for sign, name in (("-", "before"), ("+", "after")):
+                if name in edit:
+                    lines += [sign + line for line in json.dumps(edit[name], indent=2, ensure_ascii=False).splitlines()]
+            self.diff.append({"prepared": "\n".join(lines) + "\n"})
+
+    def require_allowed(self, effects: list[Json], outcome: str) -> None:
+        self.result["effects"] = effects
+        if others := [effect for effect in effects if effect["kind"] not in self.params["allow_effects"]]:
+            texts = summary([f"{one['target']} {one['system']}: {one['text']} ({one['kind']})" for one in others])
+            raise TaskError(f"{outcome} destructive effects that allow_effects does not list: {texts}")
+
     def write(self, send: Callable[[], Answer]) -> Answer:
         """Sends what may change something. If the answer is lost, the task counts as changed."""
         try:
@@ -90,6 +123,10 @@ class Module(AnsibleModule):  # type: ignore[misc]
                 raise
             self.result["changed"] = True
             raise TaskError(f"the outcome is not known, because {error}") from error
+
+
+def given(members: Json, *names: str) -> Json:
+    return {name: members[name] for name in names if members.get(name) is not None}
 
 
 def summary(texts: list[str]) -> str:

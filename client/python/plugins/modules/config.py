@@ -7,6 +7,8 @@ module: config
 short_description: Change targets in one transaction
 description:
   - Commits operations as one transaction, and waits for the backends. The server decides whether anything changes.
+  - It also compares the backends at the places that it sets. See O(drift).
+  - With C(--check), a task that is refused by itself is tried again after the earlier tasks of the run.
   - Supports check mode and diff mode. Secrets are masked in the diff, and the arguments are not logged.
 author: Trimtab contributors (!UNKNOWN)
 extends_documentation_fragment: [trimtab.control.connection]
@@ -43,6 +45,23 @@ options:
       selector:
         description: Other targets than those of the task.
         type: str
+  state:
+    description:
+      - With V(absent), each operation deletes the node at its path, and its value is ignored.
+      - A path must then name a list entry or a leaf, or have no value.
+    type: str
+    choices: [present, absent]
+    default: present
+  drift:
+    description:
+      - What to do if a backend differs from the configuration at the places of the operations.
+      - V(report) warns, and counts it as a change.
+      - V(correct) sends the configuration again. It fails if the target has drifted elsewhere too, or is held.
+        The module M(trimtab.control.drift) corrects or adopts a whole target.
+      - V(ignore) compares nothing. The task then fails if the target is known to have drifted anywhere.
+    type: str
+    choices: [report, correct, ignore]
+    default: report
   comment:
     description: The reason, for the history.
     type: str
@@ -71,6 +90,11 @@ options:
     description: Commits nothing, and files a proposal for a person to review. The task does not fail for that.
     type: bool
     default: false
+  earlier_tasks:
+    description: Not for playbooks. With C(--check), the collection passes the arguments of earlier tasks here.
+    type: list
+    elements: dict
+    default: []
 """
 
 EXAMPLES = """
@@ -80,6 +104,18 @@ EXAMPLES = """
     operations:
       - path: /interfaces/interface[name=*]/config/mtu
         value: 9000
+
+- name: Add or remove a VLAN with the next free ID
+  trimtab.control.config:
+    target: sites
+    state: "{{ lab_state }}"
+    operations:
+      - path: /site[name=berlin]/vlan[name=LAB]
+        value: {}
+      - operation: allocate
+        path: /site[name=berlin]/vlan[name=LAB]/id
+        value: {pool: 900..999}
+  register: lab  # lab.allocated[0].value
 """
 
 RETURN = """
@@ -90,6 +126,16 @@ transaction:
 targets:
   description: Each changed target. After a commit that stays, it has its revision and the status of its backends.
   returned: when the operations are valid
+  type: list
+allocated:
+  description: The target, path and value of each allocation, also if the leaf had it already. Check mode reserves none.
+  returned: when the operations are valid
+  type: list
+drift:
+  description:
+    - Each target that differs at the task's places. Its C(edits) have the backend's value in C(before).
+    - C(unmanaged) lists the entries to delete that only the device has. C(unknown) says why it was not compared.
+  returned: when the backends are compared
   type: list
 effects:
   description: What the change does that an undo cannot repair.
@@ -130,6 +176,9 @@ def main() -> None:
             "options": operation,
             "mutually_exclusive": either,
         },
+        "state": {"choices": ["present", "absent"], "default": "present"},
+        "drift": {"choices": ["report", "correct", "ignore"], "default": "report"},
+        "earlier_tasks": {"type": "list", "elements": "dict", "default": []},
         "comment": {"type": "str"},
         "wait": {"type": "int", "default": 60},
         "undo_if_refused": {"type": "bool", "default": False},

@@ -29,6 +29,11 @@ options:
     description: Returns the secrets that the token may read, unmasked. The task needs C(no_log).
     type: bool
     default: false
+  earlier_tasks:
+    description: Not for playbooks. With C(--check), the collection passes the arguments of earlier tasks here.
+    type: list
+    elements: dict
+    default: []
 """
 
 EXAMPLES = """
@@ -52,13 +57,16 @@ value:
 """
 
 from ..module_utils._api import check_path
-from ..module_utils._module import Module
+from ..module_utils._earlier import Earlier
+from ..module_utils._module import Module, SkipError
 from ..module_utils._nodes import RefusedError
 
 
 def read(module: Module) -> None:
     target, path = module.params["target"], module.params["path"]
     check_path(path)
+    if module.params["earlier_tasks"] and Earlier(module, []).creates(target):
+        raise SkipError(f"an earlier task would create {target}")
     try:
         answer = module.api.get(
             "targets", target, "data", path=path, content=module.params["content"], filter=module.params["filter"]
@@ -66,13 +74,21 @@ def read(module: Module) -> None:
     except RefusedError as refusal:
         if refusal.status != 404 or "path" in refusal.problem:  # the model lacks that path
             raise
-        module.api.get("targets", target)  # fails for an unknown target
+        _require_target(module, target)
         module.result["found"] = False
         return
     if "Trimtab-Warning" in answer.headers:
         module.warn(answer.headers["Trimtab-Warning"])
     value = answer.body if module.params["reveal"] else module.secrets.mask_value(target, path, answer.body)
     module.result |= {"found": True, "value": value}
+
+
+def _require_target(module: Module, target: str) -> None:
+    try:
+        module.api.get("targets", target)
+    except RefusedError:
+        module.result["may_need_earlier_tasks"] = True
+        raise
 
 
 def main() -> None:
@@ -82,6 +98,7 @@ def main() -> None:
         "content": {"choices": ["all", "config", "state"], "default": "all"},
         "filter": {"type": "str"},
         "reveal": {"type": "bool", "default": False},
+        "earlier_tasks": {"type": "list", "elements": "dict", "default": []},
     }
     Module(options, supports_check_mode=True).run(read)
 

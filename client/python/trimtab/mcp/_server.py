@@ -22,6 +22,7 @@ REFUSAL_CHARACTERS_MAX = 80_000
 INSTRUCTIONS = """Trimtab holds the configuration and state of networks. Each target has one YANG model.
 A path looks like /site[site-id=berlin]/device[device-id=cam-1].
 Find objects with search, read them with get, and see what may be set with explain.
+A device may differ from its configuration, and drift shows that.
 A 5G device's `readiness` says why it cannot attach, and `mend` says where to repair that.
 State is polled, so it follows a commit after some seconds.
 You cannot change anything. Preview a change, propose it, and give the link to a person.
@@ -34,7 +35,8 @@ class Server(MCPServer[None]):
         self._api = api
         self._parameters: dict[str, list[str]] = {}
         tools = Tools(api)
-        for tool in (tools.targets, tools.search, tools.get, tools.explain, tools.alarms, tools.history, tools.preview):
+        reads = (tools.targets, tools.search, tools.get, tools.drift, tools.explain, tools.alarms, tools.history)
+        for tool in (*reads, tools.preview):
             self._add(tool, ToolAnnotations(read_only_hint=True))
         self._add(tools.propose, ToolAnnotations(read_only_hint=False, destructive_hint=False, idempotent_hint=True))
 

@@ -65,6 +65,7 @@ class Tools:
     ) -> Json:
         """Reads the configuration and state at a path, and names the values that are not in effect.
 
+        The configuration is what Trimtab intends. `drift` tells whether the device has it.
         `depth` limits the levels. A path to a list, without keys, is read in pages: pass `next` as `cursor`.
         A list also takes a `filter`, as in `config/mtu != 9000 and name contains eth`, and `fields`, as in `a,b/c`.
         """
@@ -82,13 +83,27 @@ class Tools:
         if value == MASK:
             return {"value": MASK}  # a cursor would contain a secret key
         remarks = self._read("targets", target, "accounting", path=path)["remarks"]
+        has_drifted = self._read("targets", target).get("state", {}).get("drift", {}).get("differences")
         return {"value": value} | _given(
             cut=depth and f"Nodes below depth {depth} are left out, and so are their names. explain lists them.",
             count=int(read.headers.get("Trimtab-Count", 0)),
             next=read.headers["Trimtab-Cursor"],
+            drift=has_drifted and "The backend differs from the configuration. The tool drift says where.",
             warning=read.headers["Trimtab-Warning"],
             **{"not-in-effect": secrets.mask([one for one in remarks if one["status"] != "not-needed"], target)},
         )
+
+    def drift(self, target: Text, path: Text = "/") -> Json:
+        """Compares a target's backends with its configuration now, at a path.
+
+        An edit has the backend's value in `before`, and the configured one in `after`. If `known` is false, they could
+        not be compared. `unknown` lists what the device does not show, and `additions` what others have added.
+        """
+        self._require_node(target, path)
+        found = self._read("targets", target, "drift")
+        for name in {"edits", "additions", "unknown"} & found.keys():
+            found[name] = [one for one in found[name] if _overlap(one if name == "unknown" else one["path"], path)]
+        return dict(Secrets(self._api).mask(found, target))
 
     def explain(self, target: Text, path: Text = "/", words: Text = "") -> Json:
         """Describes a node of the target's model and its members: types, allowed values, defaults and rules.
@@ -132,33 +147,41 @@ class Tools:
 
         `effects` are harm that an undo cannot repair. A refusal lists its `violations`.
         `conflicts` are values of others at a device. `no_overwrite` refuses a change that may meet any.
+        `drift` lists where a device lacks a value that is configured already. Only a person's correction sends it.
         """
         body = _transaction(operations)
-        answer = self._api.transact(body, dry_run=True, propose=True, no_overwrite=no_overwrite or None).body
+        answer = self._api.transact(
+            body, dry_run=True, propose=True, compare=True, no_overwrite=no_overwrite or None
+        ).body
         secrets = Secrets(self._api, body["operations"])
         for preview in answer.get("previews", []):
             if preview["outcome"] == "change" and secrets.are_revealed(preview["target"]):
                 preview["text"] = "not shown to a token that may read secrets"
         answer["objections"] = [one for one in answer.get("objections", []) if one["check"] != "rights"]  # a proposal
         shown = ("changed", "effects", "warnings", "objections", "not-in-effect", "transfers", "previews", "targets")
-        return dict(secrets.mask(_only(answer, *shown)))
+        return dict(secrets.mask(_only(answer, *shown, "drift")))
 
     def propose(
         self, operations: Operations, comment: Annotated[Text, Field(min_length=1)], no_overwrite: bool = False
     ) -> Json:
         """Files operations as a proposal. Nothing changes until a person commits it at the link `review`.
 
-        `comment` tells that person why. Preview the operations first.
+        `comment` tells that person why. Preview the operations first. `refused` lists the backends that would refuse.
         """
-        author = self._read("me")["name"]
+        author, preview = self._read("me")["name"], self.preview(operations, no_overwrite)
+        refused = [one for one in preview.get("previews", []) if one["outcome"] == "refused"]
+        findings = _given(refused=refused, drift=preview.get("drift"))
         try:
             body = _transaction(operations) | {"comment": comment}
             self._api.transact(body, propose=True, no_overwrite=no_overwrite or None)
         except RefusedError as refusal:
             if review := self._api.review(refusal.problem):
-                return {"proposed": True, "author": author, "detail": str(refusal)} | review
+                return {"proposed": True, "author": author, "detail": str(refusal)} | review | findings
             raise
-        return {"proposed": False, "detail": "the values are set already, or the paths to delete do not exist"}
+        return {
+            "proposed": False,
+            "detail": "the values are set already, or the paths to delete do not exist",
+        } | findings
 
     def _require_node(self, target: str, path: str) -> None:
         """The server's history takes any target and path, also a misspelt one."""
