@@ -47,6 +47,10 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
             throw Json.malformed("a transaction has no tag; name the expected revisions in the body's 'revisions'");
         }
         WriteOptions options = changes.options(call);
+        boolean compares = call.query().truth("compare", false);
+        if (compares && !options.dryRun()) {
+            throw Json.malformed("'compare' is for a dry run");
+        }
         List<Operation> drafts = drafts(call.query(), call.principal(), options);
         var request = TransactionRequest.of(
                 ctx.bodyAsBytes(),
@@ -61,6 +65,9 @@ CommitResult result = made.result();
 ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
             answer = changes.grouped(answer).withMatched(request.matched());
+        }
+        if (compares) {
+            answer = answer.withDrift(changes.drift(call.principal(), request.all(), result));
         }
         List<String> warnings = Streams.concat(request.warnings().stream(), answer.warningsOrEmpty().stream(), idleDeletes(call.principal(), request, result).stream()).toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
