@@ -184,3 +184,37 @@ it('offers Commit only when the difference is drawn', async () => {
   release();
   await button(page, 'Commit').click({ trial: true });
 });
+
+it("leads from Start to the table, whose ticked rows are compared, and to the device's value", async test => {
+  const health = [
+    { title: 'up', leaf: 'enabled', value: 'true', tone: 'good' },
+    { title: 'switched off', leaf: 'enabled', value: 'false', tone: 'unused' },
+  ];
+  const hints = '/api/v1/targets/system/data?path=/system/hints';
+  const hint = [
+    { model: 'router', path: '/', figure: [{ title: 'Ports up', path: '/interfaces/interface' }] },
+    { model: 'router', path: '/interfaces/interface', health },
+  ];
+  await portal.request('PATCH', hints, { hint });
+  test.after(() => Promise.all(hint.map(({ path }) => portal.request('DELETE', `${hints}/hint[model=router][path=${path}]`))));
+  const ports = [{ name: '1/10', enabled: false }, { name: '1/2' }];
+  await portal.request('PATCH', '/api/v1/targets/north-1/data?path=/interfaces', { interface: ports });
+  const page = await portal.signedIn('');
+  await page.getByRole('link', { name: '3 up' }).click();
+  await page.getByText('2 selected').waitFor();
+  await button(page, /^Name/).click();
+  await page.locator('tbody tr').first().getByText('north-2').waitFor();
+  await page.getByLabel('Select north-2').uncheck();
+  await button(page, 'Compare').click();
+  await page.getByText('1 drifted').waitFor();
+  assert.equal(await page.getByText('without drift').count(), 0);
+  await look(portal, page, 'routers table');
+
+  await button(page, 'Remove this filter').click();
+  await page.getByLabel('Find a target').fill('127.0.0.1');
+  await page.getByRole('table').first().getByRole('link', { name: 'north-1', exact: true }).click();
+  await page.getByRole('row', { name: /1\/1 .*9000 On the device: 1300/ }).waitFor();
+  assert.deepEqual(await page.locator('tt-ports-card tbody a').allInnerTexts(), ['1/1', '1/2', '1/10']);
+  assert.equal(await page.locator('tt-ports-card').getByText('switched off').getAttribute('data-tone'), 'neutral');
+  await look(portal, page, 'routers values');
+});

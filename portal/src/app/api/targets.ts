@@ -2,7 +2,7 @@ import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
 import { Basket } from './basket';
 import { entryOf, parsePath } from '../model/path';
-import { Configurations, ListQuery, Page } from './configurations';
+import { Configurations, Page } from './configurations';
 import { Http } from './http';
 import { Problem } from './problem';
 import { QueryOf, url } from './url';
@@ -12,6 +12,7 @@ export type State = components['schemas']['TargetState'];
 export type Sync = Exclude<State['sync'], undefined>;
 /** Something with a configuration: an enterprise, a device, a service. */
 export type Target = components['schemas']['Target'];
+export type TargetQuery = NonNullable<QueryOf<'/api/v1/targets', 'get'>>;
 /** A system behind an adapter. */
 export type SystemState = NonNullable<State['system']>[number];
 /** What a backend has that differs from its configuration: of each difference its value before, the intended one after. */
@@ -45,30 +46,19 @@ export class Targets {
   private readonly configurations = inject(Configurations);
   private readonly basket = inject(Basket);
 
-  /** Some of the targets, with description and state; somebody who may not read the server's configuration gets theirs, without. */
-  async page(query: ListQuery, signal?: AbortSignal): Promise<Page<Target>> {
-    try {
-      const all = { content: 'all', fields: 'name,model,version,description,label,state', ...query };
-      return await this.configurations.list<Target>(SYSTEM, TARGETS, all, signal);
-    } catch (error) {
-      if (![403, 404].includes(Problem.from(error).status)) throw error;
-      return this.select({ selector: '*', limit: query.limit, cursor: query.cursor }, signal);
-    }
-  }
-
   /** A page of those that a label selector matches, which may be none. */
-  async select(query: QueryOf<'/api/v1/targets', 'get'>, signal?: AbortSignal): Promise<Page<Target>> {
+  async select(query: TargetQuery, signal?: AbortSignal): Promise<Page<Target> & { loading: string[] }> {
     try {
-      const { targets, count, next } = await this.http.get(url('/api/v1/targets'), { ...query, details: true }, signal);
-      return { entries: targets, count: count ?? targets.length, next: next ?? '' };
+      const { targets, count, next, loading = [] } = await this.http.get(url('/api/v1/targets'), { ...query, details: true }, signal);
+      return { entries: targets, count: count ?? targets.length, next: next ?? '', loading };
     } catch (error) {
       if (Problem.from(error).status !== 404) throw error;
-      return { entries: [], count: 0, next: '' };
+      return { entries: [], count: 0, next: '', loading: [] };
     }
   }
 
   /** All that match, without their details. */
-  async selectAll(query: QueryOf<'/api/v1/targets', 'get'>): Promise<Target[]> {
+  async selectAll(query: TargetQuery): Promise<Target[]> {
     return (await this.http.get(url('/api/v1/targets'), query)).targets;
   }
 

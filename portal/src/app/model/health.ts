@@ -17,6 +17,8 @@ export function healthOf(entry: unknown, rules: HealthRule[] = []): Health | und
 /** How many have one health. */
 export interface Share extends Health {
   count: number;
+  /** The filter of the page Targets that finds them. */
+  filter?: Record<string, string>;
 }
 
 interface Counted {

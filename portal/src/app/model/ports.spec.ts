@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { isPortList, portCell, portColumns } from './ports';
+import { isPortList, portCell, portColumns, portHealth } from './ports';
 import { Schema } from './schema';
 
 it("finds a device's ports, but not the interfaces of a protocol", () => {
@@ -23,5 +23,15 @@ it('shows the configured value of a port, else the reported one', () => {
   assert.deepEqual(
     portColumns({ items: { properties } }).map(column => portCell(port, column)),
     ['UP', '', 'uplink', '9000', ''],
+  );
+});
+
+it('tells a port that is switched off from one that is down, also without hints', () => {
+  const columns = portColumns({ items: { properties: { 'oper-state': {}, enabled: {}, 'admin-state': {}, disable: {} } } });
+  const settings = [{ enabled: true }, { enabled: false }, { 'admin-state': 'disable' }, { disable: [null] }];
+
+  assert.deepEqual(
+    settings.map(port => portHealth({ ...port, 'oper-state': 'down' }, columns).tone),
+    ['bad', 'neutral', 'neutral', 'neutral'],
   );
 });

@@ -1,6 +1,7 @@
 import { Field, layout, valueAt } from './fields';
+import { Health, healthOf } from './health';
 import { withoutModule } from './names';
-import { keysOf, Schema } from './schema';
+import { HealthRule, isState, keysOf, Schema } from './schema';
 import { shown } from './values';
 
 /** The leaves of a port's row, by the names that common device models give them. */
@@ -26,4 +27,24 @@ export function portColumns(list: Schema): Field[][] {
 /** The first value that a port has in a column, as text. */
 export function portCell(port: unknown, column: Field[]): string {
   return column.map(({ key, schema }) => shown(valueAt(port, key), schema)).find(Boolean) ?? '';
+}
+
+/** The value that a port reports in a column where another one is configured, as text; otherwise empty. */
+export function reportedInstead(port: unknown, column: Field[]): string {
+  const reported = portCell(
+    port,
+    column.filter(({ schema }) => isState(schema)),
+  );
+  return reported === portCell(port, column) ? '' : reported;
+}
+
+/** The state of a port's link: by the model's hints, or else by the usual words in the first two columns. */
+export function portHealth(port: unknown, [link, admin]: Field[][], rules?: HealthRule[]): Health {
+  const state = portCell(port, link).toLowerCase();
+  const isOff = admin.some(({ name, key }) => {
+    const value = valueAt(port, key);
+    return /disable|shutdown/.test(name) ? !!value : value === false || /^(disabled?|down)$/i.test(String(value));
+  });
+  const usual: Health = { tone: state === 'up' ? 'good' : state.endsWith('down') ? 'bad' : 'neutral', text: state || 'not reported' };
+  return healthOf(port, rules) ?? (isOff && state !== 'up' ? { tone: 'neutral', text: 'switched off' } : usual);
 }

@@ -1,6 +1,6 @@
 import { Component, computed, input } from '@angular/core';
 import { Figure } from '../api/overview';
-import { tally } from '../model/health';
+import { NOT_KNOWN, Share, tally } from '../model/health';
 import { Cards } from '../ui/cards';
 import { Shares } from './shares';
 
@@ -37,5 +37,17 @@ import { Shares } from './shares';
 export class Figures {
   readonly figures = input.required<Figure[]>();
   readonly target = input<string>();
-  protected readonly shown = computed(() => this.figures().map(figure => ({ ...figure, ...tally(figure) })));
+  /** Of the targets that are counted together. With it, each count leads to its targets. */
+  readonly selector = input<string>();
+  protected readonly shown = computed(() =>
+    this.figures().map(figure => {
+      const counted = tally(figure);
+      return { ...figure, ...counted, shares: counted.shares.map(share => this.linked(share, figure)) };
+    }),
+  );
+
+  private linked(share: Share, { path, title }: Figure): Share {
+    const selector = this.selector();
+    return selector && share.text !== NOT_KNOWN.text ? { ...share, filter: { selector, figure: path, title, health: share.text } } : share;
+  }
 }

@@ -1,9 +1,11 @@
 import { Component, input } from '@angular/core';
+import { RouterLink } from '@angular/router';
 import { NOT_KNOWN, Share } from '../model/health';
 
 /** Counts by health, as a bar and in words. */
 @Component({
   selector: 'tt-shares',
+  imports: [RouterLink],
   template: `
     <div class="bar" aria-hidden="true">
       @for (share of shares(); track share.text) {
@@ -12,7 +14,15 @@ import { NOT_KNOWN, Share } from '../model/health';
     </div>
     <p class="soft small">
       @for (share of shares(); track share.text) {
-        <span>{{ share.count.toLocaleString('en') }} {{ share.text }}{{ $last ? '' : ', ' }}</span>
+        @let words = share.count.toLocaleString('en') + ' ' + share.text;
+        <span>
+          @if (share.filter) {
+            <a routerLink="/targets" [queryParams]="share.filter">{{ words }}</a>
+          } @else {
+            <ng-container>{{ words }}</ng-container>
+          }
+          {{ $last ? '' : ', ' }}</span
+        >
       }
     </p>
   `,
@@ -24,6 +34,10 @@ import { NOT_KNOWN, Share } from '../model/health';
       margin: 8px 0 6px;
       overflow: hidden;
       border-radius: 4px;
+    }
+    a {
+      color: inherit;
+      text-decoration: underline;
     }
     .bar span {
       min-width: 6px;

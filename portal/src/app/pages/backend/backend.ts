@@ -104,7 +104,7 @@ export class BackendPage {
   protected readonly where = computed(() => (this.backends().length ? 'Each backend gets every change, and has its own outcome' : whereIs(this.connection())));
   /** Those that need somebody first. */
   protected readonly systems = computed(() =>
-    (this.shown()?.state?.system ?? []).toSorted((a, b) => Number(a.status === 'in-sync') - Number(b.status === 'in-sync') || a.name.localeCompare(b.name)),
+    (this.shown()?.state?.system ?? []).toSorted((a, b) => Number(a.status === 'in-sync') - Number(b.status === 'in-sync') || a.name.localeCompare(b.name, 'en', { numeric: true })),
   );
   /** Of a target that has more than its connection. */
   protected readonly backends = computed(() =>
@@ -113,7 +113,7 @@ export class BackendPage {
         const settings = this.shown()?.backend?.find(one => one['name'] === state.name) ?? this.connection();
         return { name: state.name, state: state as State, where: whereIs(settings) };
       })
-      .sort((a, b) => a.name.localeCompare(b.name)),
+      .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
   );
   protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');

@@ -1,10 +1,12 @@
-import { Component, computed, inject, input, resource } from '@angular/core';
+import { Component, computed, effect, inject, input, resource } from '@angular/core';
 import { Schemas } from '../../api/schemas';
-import { Targets } from '../../api/targets';
+import { SYSTEM, Targets } from '../../api/targets';
 import { PageTitle } from '../../frame/page-title';
 import { label } from '../../model/names';
 import { isEntry, parsePath, schemaPath } from '../../model/path';
 import { ProblemNote } from '../../ui/problem-note';
+import { viewOfPage } from '../../ui/view';
+import { DeviceDrift } from './device-drift';
 import { ListPage } from './list-page';
 import { NodePage } from './node-page';
 
@@ -12,6 +14,7 @@ import { NodePage } from './node-page';
 @Component({
   selector: 'tt-configuration',
   imports: [ListPage, NodePage, ProblemNote],
+  providers: [DeviceDrift],
   template: `
     @if (schema.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="schema.reload()" />
@@ -40,4 +43,10 @@ export class ConfigurationPage {
     },
   });
   protected readonly isList = computed(() => this.schema.value()?.['x-yang-kind'] === 'list' && !isEntry(this.place()));
+
+  constructor() {
+    const drift = inject(DeviceDrift);
+    const view = viewOfPage();
+    effect(() => drift.target.set(view.revision() || this.target() === SYSTEM ? undefined : this.target()));
+  }
 }

@@ -3,6 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Events, isAbout } from '../../api/events';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
+import { labelSelector } from '../../model/labels';
 import { Ago } from '../../ui/ago';
 import { ChangeTitle } from '../../ui/change-title';
 import { latest } from '../../ui/latest';
@@ -41,6 +42,7 @@ export class DeviceCards {
   private readonly transactions = inject(Transactions);
   readonly target = input.required<string>();
 
+  protected readonly selectorOf = labelSelector;
   protected readonly present = resource({
     params: () => this.target(),
     loader: ({ params, abortSignal }) => this.targets.get(params, abortSignal),
@@ -66,9 +68,5 @@ export class DeviceCards {
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.present));
     refresh(() => this.device() && this.present.reload(), PACE);
-  }
-
-  protected selectorOf({ name, value }: { name: string; value: string }): string {
-    return `${name}=${/^[\w.-]+$/.test(value) ? value : JSON.stringify(value)}`;
   }
 }

@@ -7,6 +7,7 @@ import { Attempt } from '../../ui/attempt';
 import { MessagePipe } from '../../ui/message-pipe';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
+import { DeviceDrift } from './device-drift';
 
 /** The result of a device's last drift check. The device is read only on request. */
 @Component({
@@ -17,6 +18,7 @@ import { ProblemNote } from '../../ui/problem-note';
 })
 export class DriftCard {
   private readonly targets = inject(Targets);
+  private readonly found = inject(DeviceDrift).drift;
   readonly device = input.required<Target>();
   readonly compared = output();
 
@@ -25,9 +27,11 @@ export class DriftCard {
 
   protected compare(): Promise<boolean> {
     return this.attempt.run(async () => {
-      const { known, backends } = await this.targets.drift(this.device().name);
+      const drift = await this.targets.drift(this.device().name);
+      const { known, backends } = drift;
       const reason = backends?.find(one => !one.known)?.reason ?? 'it cannot be read now';
       if (!known) throw Problem.local(`The device was not compared: ${reason}.`);
+      this.found.set(drift);
       this.compared.emit();
     });
   }

@@ -33,6 +33,7 @@ import { Value } from '../../ui/value';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { OwnerMark } from '../../ui/owner';
 import { ColumnChooser } from './column-chooser';
+import { DeviceValue } from './device-value';
 import { SelectionBar } from './selection-bar';
 
 const PAGE = 50;
@@ -47,7 +48,7 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [Cards, ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
+  imports: [Cards, ColumnChooser, CopyButton, Crumbs, DeviceValue, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },

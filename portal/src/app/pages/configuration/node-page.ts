@@ -135,7 +135,7 @@ export class NodePage {
   private async read(target: string, path: Path, fields: string | undefined, view: Query, signal: AbortSignal): Promise<unknown> {
     if (fields === '') return {}; // it has lists only
     try {
-      return await (fields === undefined ? this.api.getShown(target, path, view, signal) : this.api.get(target, path, { fields, ...view }, signal));
+      return await (fields === undefined ? this.api.getShown(target, path, { ordered: true, ...view }, signal) : this.api.get(target, path, { fields, ...view }, signal));
     } catch (error) {
       if (Problem.from(error).status === 404 && !isEntry(path)) return {};
       throw error;

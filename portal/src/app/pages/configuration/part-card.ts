@@ -8,11 +8,12 @@ import { hasLines } from '../../model/values';
 import { SetBy } from '../../ui/set-by';
 import { Value } from '../../ui/value';
 import { OwnerMark } from '../../ui/owner';
+import { DeviceValue } from './device-value';
 
 /** The values of a node, or of one container in it. The name of a value tells who set it. */
 @Component({
   selector: 'tt-part-card',
-  imports: [OwnerMark, SetBy, Value],
+  imports: [DeviceValue, OwnerMark, SetBy, Value],
   template: `
     <h2>{{ part().name ? name(part().key) : 'Settings' }}</h2>
     @if (lines().length) {
@@ -21,7 +22,7 @@ import { OwnerMark } from '../../ui/owner';
           <dt [title]="about(line.field.schema.description)">
             <button type="button" [attr.aria-expanded]="asked() === line.field.key" (click)="ask(line.field.key)">{{ title(line.field.name, line.field.schema) }}</button>
           </dt>
-          <dd [class.lines]="hasLines(line.value)"><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" />@if (!isState(line.field.schema)) {<tt-owner [target]="target()" [path]="line.path" />}</dd>
+          <dd [class.lines]="hasLines(line.value)"><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" />@if (!isState(line.field.schema)) {<tt-owner [target]="target()" [path]="line.path" />}<tt-device-value [path]="line.path" [schema]="line.field.schema" /></dd>
           @if (asked() === line.field.key) { <dd class="set-by"><tt-set-by [target]="target()" [path]="line.path" /></dd> }
         }
       </dl>

@@ -3,16 +3,17 @@ import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
 import { Schemas } from '../../api/schemas';
 import { entryTitle, titleOf } from '../../model/names';
-import { entryOf, Path } from '../../model/path';
-import { portCell, portColumns } from '../../model/ports';
+import { descend, entryOf, Path } from '../../model/path';
+import { portCell, portColumns, portHealth, reportedInstead } from '../../model/ports';
 import { isState, keysOf } from '../../model/schema';
 import { latest } from '../../ui/latest';
-import { Pill, Tone } from '../../ui/pill';
+import { Pill } from '../../ui/pill';
 import { PlaceLink } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
 import { viewOfPage } from '../../ui/view';
 import { refresh } from '../../ui/refresh';
+import { DeviceValue } from './device-value';
 
 const PORTS_MAX = 64;
 /** Reported state has no event. */
@@ -21,7 +22,7 @@ const PACE = 5000;
 /** The ports of a device, with their reported state and main settings. */
 @Component({
   selector: 'tt-ports-card',
-  imports: [Pill, PlaceLink, ProblemNote],
+  imports: [DeviceValue, Pill, PlaceLink, ProblemNote],
   templateUrl: './ports-card.html',
   styles: ':host { display: block; margin-top: 14px; } .row, p { padding: 10px; }',
   host: { class: 'card tight', '[style.display]': 'shown()?.isUnreported ? "none" : null' },
@@ -39,7 +40,9 @@ export class PortsCard {
     loader: async ({ params: { target, path, view }, abortSignal }) => {
       const schema = await this.schemas.at(target, path);
       const [state, ...others] = portColumns(schema);
-      const fields = [...keysOf(schema), ...[state, ...others].flat().map(({ key }) => key)].join(',');
+      const rules = schema['x-hint']?.health;
+      const leaves = [...[state, ...others].flat().map(({ key }) => key), ...(rules ?? []).map(({ leaf }) => leaf)];
+      const fields = [...new Set([...keysOf(schema), ...leaves])].join(',');
       const { count, entries } = await this.api.list<Record<string, unknown>>(
         target,
         path,
@@ -49,15 +52,17 @@ export class PortsCard {
       const columns = others.filter(column => entries.some(entry => portCell(entry, column)));
       const rows = entries.map(entry => {
         const place = entryOf(path, keysOf(schema), entry);
-        const cells = columns.map(column => portCell(entry, column));
-        return { place, name: entryTitle({}, place.at(-1)!.keys), state: portCell(entry, state).toLowerCase(), cells };
+        const cells = columns.map(column => {
+          const { key, schema } = column.find(field => !isState(field.schema)) ?? column[0];
+          return { text: portCell(entry, column), path: descend(place, key), schema, reported: reportedInstead(entry, column) };
+        });
+        return { place, name: entryTitle({}, place.at(-1)!.keys), health: portHealth(entry, [state, ...others], rules), cells };
       });
-      rows.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
       return {
         count,
         rows,
         isUnreported: !count && isState(schema),
-        hasState: state.length > 0,
+        hasState: state.length > 0 || !!rules,
         titles: columns.map(([field]) => titleOf(field.name, field.schema)),
       };
     },
@@ -67,9 +72,5 @@ export class PortsCard {
   constructor() {
     inject(Events).on(event => isAbout(this.target())(event), renewal(this.ports));
     refresh(() => this.ports.reload(), PACE);
-  }
-
-  protected tone(state: string): Tone {
-    return state === 'up' ? 'good' : state.endsWith('down') ? 'bad' : 'neutral';
   }
 }

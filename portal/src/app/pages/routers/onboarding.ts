@@ -75,7 +75,7 @@ export class Onboarding {
       }
     });
     if (results.every(one => one.failure)) throw Problem.local(results[0].failure!);
-    return results.sort((one, other) => one.name.localeCompare(other.name));
+    return results.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   }
 
   /** gNMI names a device's modules, but has no way to download them. */

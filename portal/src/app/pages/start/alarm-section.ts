@@ -1,5 +1,5 @@
 import { Component, computed, inject, resource, signal } from '@angular/core';
-import { RouterLink } from '@angular/router';
+import { ActivatedRoute, RouterLink } from '@angular/router';
 import { Attention } from '../../frame/attention';
 import { Connection } from '../../api/connection';
 import { openCount, SEVERITIES, USUAL_LABEL, worstFirst } from '../../model/alarms';
@@ -64,7 +64,7 @@ const FEW = 5;
 export class AlarmSection {
   protected readonly attention = inject(Attention);
   protected readonly connection = inject(Connection);
-  protected readonly selector = signal('');
+  protected readonly selector = signal(inject(ActivatedRoute).snapshot.queryParamMap.get('alarms') ?? '');
   /** Read again with each poll of all alarms, which the heading and the menu go on counting. */
   protected readonly selected = resource({
     params: () => (this.selector() ? { selector: this.selector(), all: this.attention.alarms.value() } : undefined),

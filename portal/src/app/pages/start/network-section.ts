@@ -5,10 +5,15 @@ import { Attention } from '../../frame/attention';
 import { sessionAlarms } from '../../model/alarms';
 import { tally } from '../../model/health';
 import { plural } from '../../model/names';
+import { isPortList } from '../../model/ports';
 import { Figures } from '../../network/figures';
 import { Shares } from '../../network/shares';
 import { Pill } from '../../ui/pill';
 import { syncWord } from '../../ui/sync';
+
+function selectorOf({ model, version }: Kind): string {
+  return `trimtab/model=${model}` + (version ? `,trimtab/version=${version}` : '');
+}
 
 /** The targets on the first page: a card for each one that has figures, and one for each other kind. */
 @Component({
@@ -18,15 +23,15 @@ import { syncWord } from '../../ui/sync';
     @for (kind of withFigures(); track $index) {
       <h2>{{ kind.name }}</h2>
       <ul class="figures" [class.narrow]="kind.figures.length < 3">
-        @if (kind.count > kind.targets.length) {
+        @if (kind.count > kind.targets.length || (kind.hasPorts && kind.count > 1)) {
           <li class="card">
             <h3>
-              <a routerLink="/targets">All {{ kind.count.toLocaleString('en') }}</a>
+              <a routerLink="/targets" [queryParams]="{ selector: kind.selector }">All {{ kind.count.toLocaleString('en') }}</a>
             </h3>
             @if (kind.shares.length) {
               <tt-shares [shares]="kind.shares" />
             }
-            <tt-figures [figures]="kind.figures" />
+            <tt-figures [figures]="kind.figures" [selector]="kind.selector" />
           </li>
         }
         @for (target of kind.targets; track target.name) {
@@ -72,7 +77,7 @@ import { syncWord } from '../../ui/sync';
                 >
               }
               @if (kind.count > kind.targets.length) {
-                <a routerLink="/targets">All {{ kind.count.toLocaleString('en') }}</a>
+                <a routerLink="/targets" [queryParams]="{ selector: kind.selector }">All {{ kind.count.toLocaleString('en') }}</a>
               }
             </p>
           </li>
@@ -123,6 +128,8 @@ export class NetworkSection {
   private readonly named = computed(() =>
     this.kinds().map(kind => ({
       ...kind,
+      selector: selectorOf(kind),
+      hasPorts: kind.figures.some(({ path }) => isPortList(path.slice(1))),
       name: kind.name ?? plural(kind.model),
       targets: kind.targets.map(one =>
         one.sync === 'in-sync' && this.withSessions().has(one.name) ? { ...one, sync: 'partly-in-effect' } : one,
@@ -130,7 +137,12 @@ export class NetworkSection {
       // The orders of a service never have a backend of their own.
       shares: Object.entries(kind.sync)
         .filter(([sync, count]) => sync !== 'none' || count < kind.count)
-        .map(([sync, count]) => ({ ...syncWord(sync), ...(sync === 'none' && { text: 'not connected to a system' }), count })),
+        .map(([sync, count]) => ({
+          ...syncWord(sync),
+          ...(sync === 'none' && { text: 'not connected to a system' }),
+          count,
+          filter: sync === 'unknown' ? undefined : { selector: selectorOf(kind), sync },
+        })),
     })),
   );
   protected readonly withFigures = computed(() => this.named().filter(kind => kind.figures.length));

@@ -1,76 +1,110 @@
 import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
-import { Router, RouterLink } from '@angular/router';
+import { Params, Router, RouterLink } from '@angular/router';
 import { Events } from '../../api/events';
+import { Problem } from '../../api/problem';
 import { Session } from '../../api/session';
-import { Targets } from '../../api/targets';
-import { formatPath, parsePath } from '../../model/path';
+import { TargetQuery, Targets } from '../../api/targets';
+import { selectorWithout, tickCount, Ticks } from '../../model/ticks';
+import { Attempt } from '../../ui/attempt';
+import { BulkActions } from '../../ui/bulk-actions';
 import { Empty } from '../../ui/empty';
 import { Icon } from '../../ui/icon';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
+import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
 import { SelectorBox } from '../../ui/selector-box';
-import { Sync } from '../../ui/sync';
-import { BulkActions } from '../../ui/bulk-actions';
-import { Attempt } from '../../ui/attempt';
-import { Problem } from '../../api/problem';
+import { syncWord } from '../../ui/sync';
+import { entryQuery, TargetTable } from './target-table';
 
 const PAGE = 100;
 const SELECTOR_MAX = 4096;
 const OUT_OF_SYNC = 'drifted,pending,refused,unreachable,not-verified,held';
+/** Ports and alarms have no event here. */
+const PACE = 10_000;
 
-/** Everything that can be configured, and whether it is in effect. */
+/** Everything that can be configured, and how it is. The server filters, sorts and pages. */
 @Component({
   selector: 'tt-targets',
-  imports: [BulkActions, Empty, Icon, ProblemNote, RouterLink, SelectorBox, Sync],
+  imports: [BulkActions, Empty, Icon, ProblemNote, RouterLink, SelectorBox, TargetTable],
   templateUrl: './targets.html',
-  styles: '.card, tt-problem { margin-top: 16px; } .server, .pager, .filters { margin-top: 14px; } .filters > * { flex: 1 1 160px; } .connection { white-space: nowrap; } .labels { max-height: 3lh; overflow: hidden; overflow-wrap: anywhere; }',
+  styleUrl: './targets.scss',
 })
 export class TargetsPage {
   private readonly api = inject(Targets);
   protected readonly session = inject(Session);
   private readonly router = inject(Router);
-  /** The filters are in the URL, so that Back keeps them. */
+  /** The filters and the order are in the URL, so that Back keeps them. */
   readonly selector = input<string>();
   readonly search = input<string>();
   readonly sync = input<string>();
+  readonly sort = input<string>();
+  /** A figure of the first page, by its path and its title, and the health of which a target has an entry there. */
+  readonly figure = input<string>();
+  readonly title = input<string>();
+  readonly health = input<string>();
 
   protected readonly outOfSync = OUT_OF_SYNC;
-  /** Null without one. */
-  protected readonly filter = computed(() =>
-    this.selector() || this.search() || this.sync()
-      ? { selector: this.selector() || '*', search: this.search()?.trim() || undefined, sync: this.sync() || undefined }
-      : null,
-  );
+  protected readonly entry = entryQuery;
+  /** Whether a filter is on that a selector cannot express. */
+  private readonly needsNames = computed(() => !!(this.search()?.trim() || this.sync() || this.health()));
+  protected readonly isFiltered = computed(() => !!this.selector() || this.needsNames());
+  private readonly filter = computed<TargetQuery>(() => ({
+    selector: this.selector() || '*',
+    search: this.search()?.trim() || undefined,
+    'search-address': true,
+    sync: this.sync() || undefined,
+    figure: this.figure(),
+    health: this.health(),
+  }));
+  /** The filter of a link from the first page, in words. No field shows it. */
+  protected readonly linked = computed(() => {
+    if (this.health()) return `Only targets where “${this.title() ?? this.figure()}” counts one as ${this.health()}.`;
+    const sync = this.sync();
+    return sync && sync !== OUT_OF_SYNC ? `Only targets with the state “${sync.split(',').map(one => syncWord(one).text).join('” or “')}”.` : '';
+  });
+  protected readonly order = computed(() => this.sort() || 'name');
+  private readonly query = computed(() => ({ ...this.filter(), sort: this.order() }));
   /** The server's cursors that led to the page, one for each page before it. */
-  protected readonly way = linkedSignal({ source: this.filter, computation: (): string[] => [] });
+  protected readonly way = linkedSignal({ source: this.query, computation: (): string[] => [] });
+  protected readonly first = computed(() => this.way().length * PAGE + 1);
   protected readonly all = resource({
-    params: () => ({ filter: this.filter(), page: { limit: PAGE, cursor: this.way().at(-1) } }),
-    loader: ({ params: { filter, page }, abortSignal }) => (filter ? this.api.select({ ...filter, ...page }, abortSignal) : this.api.page(page, abortSignal)),
+    params: () => ({ ...this.query(), counts: true, limit: PAGE, cursor: this.way().at(-1) }),
+    loader: ({ params, abortSignal }) => this.api.select(params, abortSignal),
   });
   protected readonly shown = latest(this.all);
+
+  /** A filter ticks all its matches. */
+  protected readonly ticks = linkedSignal({ source: this.filter, computation: (): Ticks => ({ isAll: this.isFiltered(), exceptions: [] }) });
+  protected readonly count = computed(() => tickCount(this.ticks(), this.shown()?.count ?? 0));
+  protected readonly sample = computed(() => {
+    const { isAll, exceptions } = this.ticks();
+    const rows = this.shown()?.entries ?? [];
+    return isAll ? (rows.find(({ name }) => !exceptions.includes(name)) ?? rows.at(0))?.name : exceptions.at(0);
+  });
   protected readonly selection = computed(() => {
-    const filter = this.filter() ?? { selector: '*' };
-    return async () => (await this.api.selectAll(filter)).map(({ name }) => name);
+    const { isAll, exceptions } = this.ticks();
+    const query = { ...this.filter(), sort: 'name' };
+    return async () =>
+      isAll ? (await this.api.selectAll(query)).map(({ name }) => name).filter(name => !exceptions.includes(name)) : [...exceptions];
   });
   protected readonly attempt = new Attempt();
 
   constructor() {
-    inject(Events).on(
-      ({ name }) => name === 'target' || name === 'target-gone',
-      renewal(this.all),
-    );
+    inject(Events).on(({ name }) => name === 'target' || name === 'target-gone', renewal(this.all));
+    refresh(() => this.all.reload(), PACE);
   }
 
-  protected narrow(name: 'selector' | 'search' | 'sync', value: string): void {
-    void this.router.navigate([], { queryParams: { [name]: value || undefined }, queryParamsHandling: 'merge', replaceUrl: true });
+  protected show(queryParams: Params): void {
+    void this.router.navigate([], { queryParams, queryParamsHandling: 'merge', replaceUrl: true });
   }
 
-  /** A selector cannot express the other filters, so their matches are named. */
   protected change(): Promise<boolean> {
     return this.attempt.run(async () => {
-      const selector = this.search() || this.sync() ? `trimtab/name in (${(await this.selection()()).join(',')})` : this.selector();
-      if (selector && selector.length > SELECTOR_MAX) throw new Problem(0, { title: 'Too many targets', detail: 'Select them by labels alone, or narrow the filter.' });
+      const { isAll, exceptions } = this.ticks();
+      const selector =
+        isAll && !this.needsNames() ? selectorWithout(this.selector(), exceptions) : `trimtab/name in (${(await this.selection()()).join(',')})`;
+      if (selector.length > SELECTOR_MAX) throw new Problem(0, { title: 'Too many targets', detail: 'Select them by labels alone, or narrow the filter.' });
       await this.router.navigate(['/ask'], { queryParams: { selector, change: true } });
     });
   }
@@ -81,10 +115,5 @@ export class TargetsPage {
 
   protected back(): void {
     this.way.update(way => way.slice(0, -1));
-  }
-
-  /** Its entry in the configuration of the server: model, description, connection. */
-  protected entry(name: string): { path: string } {
-    return { path: formatPath([...parsePath('/system/targets'), { name: 'target', keys: { name } }]) };
   }
 }

@@ -52,6 +52,7 @@ paths:
                       required: [model, count, sync, figures, targets]
                       properties:
                         model: {type: string}
+                        version: {type: string, description: Version of the model.}
                         name: {type: string, description: 'What hints call such targets, such as Enterprises.'}
                         count: {type: integer}
                         sync:

@@ -10,15 +10,20 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/change-set'}
         - {$ref: '#/components/parameters/selector'}
-        - {name: search, in: query, description: Only those with this text in their name., schema: {type: string, maxLength: 63}}
-        - {name: sync, in: query, description: 'Only those whose `state.sync` is one of these, such as `drifted,unreachable`.', schema: {type: string}}
+        - {name: search, in: query, description: Only those with this text in their name., schema: {type: string, maxLength: 253}}
+        - {name: search-address, in: query, description: Also finds those with the text of `search` in their address., schema: {type: boolean, default: false}}
+        - {name: sync, in: query, description: 'Only those whose `state.sync` is one of these, such as `drifted,unreachable`. `partly-in-effect` counts as one too.', schema: {type: string}}
+        - {name: figure, in: query, description: 'The `path` of a figure in the overview; needs `health`.', schema: {type: string}}
+        - {name: health, in: query, description: 'Only those where an entry of that figure has the health with this title, such as `down`.', schema: {type: string}}
+        - {name: sort, in: query, description: '`name`, `address`, `model`, `sync`, `ports-down`, `drift` or `alarms`; a minus before it reverses the order. `leaf-2` comes before `leaf-10`, and unknown values come last.', schema: {type: string}}
+        - {name: counts, in: query, description: Includes `ports-down` and `alarms`., schema: {type: boolean, default: false}}
         - {name: details, in: query, description: 'Includes settings, labels and state, as when a single target is read.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/limit'}
         - {name: cursor, in: query, description: The `next` value of the previous page., schema: {type: string}}
       responses:
         <<: *read-one
         '200':
-          description: The targets, by name.
+          description: The targets; without `sort`, by the characters of their names.
           content:
             application/json:
               schema:
@@ -423,6 +428,7 @@ paths:
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/sort'}
+        - {name: ordered, in: query, description: 'Also sorts the inner lists by their keys, unless the user orders them.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/filter'}
         - {$ref: '#/components/parameters/revision'}
         - {$ref: '#/components/parameters/change-set'}
@@ -745,6 +751,8 @@ components:
         backend: {type: array, description: Further backends., items: {type: object, additionalProperties: true}}
         adapter-access: {type: object, description: 'The hosts, repositories and credentials that its adapters may use.', additionalProperties: true}
         reported: {type: string, format: date-time, description: When the backend reported its state last; left out while nothing is known from it.}
+        ports-down: {type: integer, description: 'With `counts`: the ports that are down and not switched off; left out if that is not known.'}
+        alarms: {type: integer, description: 'With `counts`: the raised alarms that are neither closed nor shelved.'}
         state: {$ref: '#/components/schemas/TargetState'}
     TargetSettings:
       type: object

@@ -41,7 +41,8 @@ public final class ReadCommands {
             var call = Call.at(TargetsApi.GET_DATA, target, path.get())
                     .query("content", content.get())
                     .query("depth", depth.get() > 0 ? depth.get() : null)
-                    .query("defaults", noDefaults.get() ? false : null);
+                    .query("defaults", noDefaults.get() ? false : null)
+                    .query("ordered", output.forPeople() ? true : null);
             return revision.get()
                     .map(past -> call.query("revision", past).aboutThePast())
                     .orElse(call);

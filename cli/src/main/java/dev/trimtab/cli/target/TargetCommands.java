@@ -47,7 +47,7 @@ public final class TargetCommands {
                         throw new WrongInputException("give the name of one target, or options that filter the list");
                     }
                     return name.get().isEmpty()
-                            ? new TargetList(api).read(list)
+                            ? new TargetList(api).read(list.query("sort", "name"))
                             : Call.of(TargetsApi.GET_TARGET, name.get()).json(api);
                 },
                 answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));

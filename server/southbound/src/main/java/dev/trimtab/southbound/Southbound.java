@@ -316,7 +316,6 @@ public final class Southbound implements Backends, AutoCloseable {
                     stored,
                     stored.time(),
                     devices.stream()
-                            .filter(one -> !one.mayBeAdapter() || one.report().differs())
                             .flatMap(one -> one.gap(nodes).stream())
                             .findFirst()
                             .orElse(""),

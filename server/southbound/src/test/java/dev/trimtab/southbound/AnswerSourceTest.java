@@ -9,6 +9,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.AnswerSource.From;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,16 @@ class AnswerSourceTest {
 
         router.undo(imported);
         assertThat(data(MTU, From.STORE).gap()).isNotEmpty();
+    }
+
+    @Test
+    void deviceThatOffersTrialsIsCheckedAlike() {
+        router.device().features = new Backend.Features(false, true);
+        router.device().mayForecast = true;
+        router.set(PORT + "/mtu", "9000");
+
+        assertThat(gapAfterComparison(MTU)).contains("only what Trimtab manages");
+        assertThat(data(MTU, From.DEVICE).gap()).isEmpty();
     }
 
     @Test

@@ -72,6 +72,8 @@ public final class FakeBackend implements Backend {
 
     volatile Features features = Features.NONE;
 
+    volatile boolean mayForecast;
+
     /** Runs after each change, as what a device does by itself. */
     volatile Consumer<FakeBackend> habit = _ -> {};
 
@@ -447,6 +449,11 @@ public final class FakeBackend implements Backend {
     @Override
     public Features features() {
         return features;
+    }
+
+    @Override
+    public boolean mayForecast() {
+        return mayForecast;
     }
 
     /** Each deletion is destructive. */

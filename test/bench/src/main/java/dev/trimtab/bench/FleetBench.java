@@ -115,6 +115,7 @@ final class FleetBench {
                     fleet.size(),
                     1));
             rows.add(row("server.ask", fleet, medianSeconds(_ -> ask(server)), "s", "1 s", 1, 1));
+            rows.add(row("server.table", fleet, medianSeconds(_ -> table(server)), "s", "0.5 s", 0.5, 1));
             rows.add(row("server.heap", fleet, server.heapBytes() / 1e6, "MB", "1.2 GB", 1200, 1));
             rows.add(row("server.idle", fleet, idlePercent(server), "% core", "10 %", 10, 1));
         }
@@ -147,6 +148,16 @@ final class FleetBench {
             return List.of(
                     new Row(name + "idle", workload, idle, "% core", null, "one core", idle / 100, null, null),
                     new Row(name + "heap", workload, heap, "MB", null, "1 MB each", heap / fleet.size(), null, null));
+        }
+    }
+
+    /** The first page of the portal's table, searched by address and sorted by a column of state. */
+    private static void table(ServerProcess server) {
+        try (var rest = new AdminClient(server)) {
+            rest.send(
+                    "GET",
+                    "/api/v1/targets?selector=fleet&search=127.&search-address=true&sort=-drift&details=true&counts=true&limit=100",
+                    "");
         }
     }
 

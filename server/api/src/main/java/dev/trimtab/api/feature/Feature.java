@@ -18,6 +18,7 @@ import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -96,6 +97,11 @@ public interface Feature extends RestExtension, AutoCloseable {
     /** Its alarm sources. */
     default List<AlarmSource> alarms() {
         return List.of();
+    }
+
+    /** The number of alarms that need somebody and that a principal may read, by target. At most one feature keeps alarms. */
+    default Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
+        return Optional.empty();
     }
 
     /** Registers its handlers of YANG actions and RPCs. */

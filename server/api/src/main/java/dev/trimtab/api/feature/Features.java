@@ -16,6 +16,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Workflow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -91,6 +92,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public List<AlarmSource> alarms() {
         return gather(Feature::alarms);
+    }
+
+    @Override
+    public Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
+        return atMostOne(feature -> feature.openAlarms(principal));
     }
 
     @Override

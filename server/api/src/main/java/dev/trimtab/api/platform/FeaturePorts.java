@@ -7,6 +7,7 @@ import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -21,6 +22,8 @@ public interface FeaturePorts {
     List<OwnerSource> owners();
 
     List<AlarmSource> alarms();
+
+    Optional<Map<TargetId, Long>> openAlarms(Principal principal);
 
     List<RotatingKey> keys();
 

@@ -169,7 +169,7 @@ final class CoreRoutes {
     }
 
     private void targets() {
-        var targets = new TargetResource(api.configurations(), services.kernel().reads());
+        var targets = new TargetResource(api.configurations(), services.kernel().reads(), services.features());
         ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
         routes.answerJson(TargetsApi.LIST_TARGETS, targets::list);
         routes.delegate(TargetsApi.ADD_TARGET, entries::post);

@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -43,6 +46,7 @@ public final class JsonWriter {
      * @param annotations whether nodes are written with their annotations, where RFC 7952 section 5.2 has them
      * @param below the tree's list of the annotations of nodes below the root; null if there are none, or where the root itself is
      *     written, which has it
+     * @param order of the entries of each list that the system orders; null for that of the tree, which costs nothing
      */
     public record Options(
             boolean strict,
@@ -50,22 +54,27 @@ public final class JsonWriter {
             Content content,
             int depth,
             boolean annotations,
-            @Nullable NormalizedNode below) {
+            @Nullable NormalizedNode below,
+            @Nullable Function<SchemaNode, Comparator<NodeIdentifierWithPredicates>> order) {
         /** RFC 7951, all of what is there and nothing else. */
         public static final Options STRICT = new Options(true, false, Content.ALL, 0);
 
         /** Without annotations. */
         public Options(boolean strict, boolean defaults, Content content, int depth) {
-            this(strict, defaults, content, depth, false, null);
+            this(strict, defaults, content, depth, false, null, null);
         }
 
         public Options withAnnotations() {
-            return new Options(strict, defaults, content, depth, true, below);
+            return new Options(strict, defaults, content, depth, true, below, order);
         }
 
         /** The same where nodes below the root have the annotations {@code list}. */
         public Options below(@Nullable NormalizedNode list) {
-            return new Options(strict, defaults, content, depth, annotations, list);
+            return new Options(strict, defaults, content, depth, annotations, list, order);
+        }
+
+        public Options orderedBy(@Nullable Function<SchemaNode, Comparator<NodeIdentifierWithPredicates>> ofList) {
+            return new Options(strict, defaults, content, depth, annotations, below, ofList);
         }
     }
 

@@ -79,7 +79,8 @@ public final class Leaves {
 
     /** RFC 7952 section 4: annotations are not data, and only JSON has a place for them. */
     private static JsonWriter.Options withoutAnnotations(JsonWriter.Options options) {
-        return new JsonWriter.Options(options.strict(), options.defaults(), options.content(), options.depth());
+        return new JsonWriter.Options(options.strict(), options.defaults(), options.content(), options.depth())
+                .orderedBy(options.order());
     }
 
     private record LeafSink(LeafConsumer consumer) implements LeavesOnly {

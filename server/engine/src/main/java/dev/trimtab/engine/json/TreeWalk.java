@@ -10,9 +10,13 @@ import dev.trimtab.engine.schema.Places;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.SystemMapNode;
 
 /**
  * Walks a tree in the order of the schema and shows a sink what the options and the visibility leave of it.
@@ -149,7 +153,7 @@ final class TreeWalk {
 
     /** Shows the entries of a list. */
     void entries(SchemaNode list, NormalizedNode node, WalkPlace at, int depth) throws IOException {
-        for (DataContainerNode entry : Places.entries(node)) {
+        for (DataContainerNode entry : ordered(list, node)) {
             WalkPlace place = at.entry(list, entry);
             if (!hidden(place.path())
                     && (!list.isSecretList()
@@ -160,5 +164,14 @@ final class TreeWalk {
                 sink.closeObject();
             }
         }
+    }
+
+    private Collection<? extends DataContainerNode> ordered(SchemaNode list, NormalizedNode node) {
+        var order = options.order();
+        return order != null && node instanceof SystemMapNode map && !list.orderedByUser()
+                ? map.body().stream()
+                        .sorted(Comparator.comparing(MapEntryNode::name, order.apply(list)))
+                        .toList()
+                : Places.entries(node);
     }
 }

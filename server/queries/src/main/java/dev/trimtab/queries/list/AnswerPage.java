@@ -3,6 +3,7 @@ package dev.trimtab.queries.list;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record AnswerPage(
     /**
      * Asks targets as a principal sees them.
      *
-     * @param targets in the order of their names
+     *
      * @param limit 0 to count only
      * @param cursor empty for the first page
      */
@@ -44,9 +45,12 @@ public record AnswerPage(
         Map<String, List<TargetId>> gaps = new TreeMap<>();
         int count = 0;
         long bytes = 0;
-        var results = inquiry.results(targets.stream()
-                        .filter(target ->
-                                target.value().compareTo(after[0]) >= 0 && (rows.size() <= limit || cursor.isEmpty())))
+        List<TargetId> byName = targets.stream()
+                .sorted(Comparator.comparing(TargetId::value, NaturalOrder::compare))
+                .toList();
+        var results = inquiry.results(byName.stream()
+                        .filter(target -> NaturalOrder.compare(target.value(), after[0]) >= 0
+                                && (rows.size() <= limit || cursor.isEmpty())))
                 .iterator();
         while (results.hasNext()) {
             Map.Entry<TargetId, RowQuestion.Result> next = results.next();
@@ -90,7 +94,7 @@ public record AnswerPage(
     }
 
     private static List<Row> rows(TargetId target, RowQuestion.Result result, String after, int limit) {
-        var byPath = new TreeMap<String, RowQuestion.Row>();
+        var byPath = new TreeMap<String, RowQuestion.Row>(NaturalOrder::compare);
         result.rows().forEach(row -> byPath.put(row.path(), row));
         return byPath.tailMap(after, false).entrySet().stream()
                 .limit(limit)

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 
 /** The order of a list's entries by their keys, the first key first. */
-record KeyOrder(SchemaNode list) implements Comparator<NodeIdentifierWithPredicates> {
+public record KeyOrder(SchemaNode list) implements Comparator<NodeIdentifierWithPredicates> {
     @Override
     public int compare(NodeIdentifierWithPredicates left, NodeIdentifierWithPredicates right) {
         for (SchemaNode key : list.keyNodes()) {

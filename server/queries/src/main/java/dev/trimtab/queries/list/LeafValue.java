@@ -62,12 +62,19 @@ record LeafValue(@Nullable BigDecimal number, String text) implements Comparable
     /** The order of two values of one leaf, without making more of them than needed: a sort asks a million times. */
     static int compare(LeafType type, Object left, Object right) {
         if (left instanceof String one && right instanceof String other) {
-            return TEXT.compare(one, other);
+            return NaturalOrder.compare(one, other);
         }
         if (left instanceof Number one && right instanceof Number other && isLong(one) && isLong(other)) {
             return Long.compare(one.longValue(), other.longValue());
         }
-        return of(type, left).compareTo(of(type, right));
+        return sorted(of(type, left), of(type, right));
+    }
+
+    /** The order of a sorted list. Unlike in a filter, numbers within a text count by their size. */
+    static int sorted(LeafValue left, LeafValue right) {
+        return left.number == null && right.number == null
+                ? NaturalOrder.compare(left.text, right.text)
+                : left.compareTo(right);
     }
 
     private static boolean isLong(Number number) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 
@@ -39,12 +40,14 @@ final class ModelQuestion {
     private final boolean needsState;
 
     private final Content content;
+    private final boolean addsReported;
 
     /** The entries of one list that the reader sees. */
     private record Entries(VisibleList sight, List<DataContainerNode> nodes) {}
 
     /** @throws dev.trimtab.engine.failure.FailureException if the question does not fit the model */
-    ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields) {
+    ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields, boolean addsReported) {
+        this.addsReported = addsReported;
         list = list(model, path);
         filter = filterText.isEmpty()
                 ? Optional.empty()
@@ -176,9 +179,10 @@ final class ModelQuestion {
         return leaves.values().stream().allMatch(leaf -> leaf.isReadable(sight, entry));
     }
 
-    /** A column of state adds no rows. */
+    /** A column of state adds no rows, unless that is asked for. */
     private boolean isRow(VisibleTarget target, VisibleList sight, DataContainerNode entry) {
         return needsState
+                || addsReported
                 || content == Content.CONFIG
                 || !(entry instanceof MapEntryNode keyed)
                 || target.view()
@@ -246,6 +250,12 @@ final class ModelQuestion {
             Map<String, String> values = new LinkedHashMap<>();
             columns.forEach((name, leaf) -> values.compute(name, (_, _) -> leaf.text(sight, entry)));
             return values;
+        }
+
+        @Override
+        public @Nullable String value(String column) {
+            LeafPath leaf = columns.get(column);
+            return leaf == null ? null : leaf.text(sight, entry);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks targets of any model which of their entries match a filter. For one thread.
@@ -34,6 +35,7 @@ public final class RowQuestion {
     private final Path path;
     private final String filter;
     private final List<String> fields;
+    private final boolean addsReported;
     private final Map<LoadedModel, ModelQuestion> byModel = new HashMap<>();
     private final Map<LoadedModel, String> misfits = new HashMap<>();
 
@@ -54,6 +56,11 @@ public final class RowQuestion {
 
         /** By the names of the columns; a leaf without a value is left out. */
         Map<String, String> values();
+
+        /** One of them. */
+        default @Nullable String value(String column) {
+            return values().get(column);
+        }
     }
 
     /**
@@ -64,6 +71,16 @@ public final class RowQuestion {
      * @throws FailureException with {@code Malformed}
      */
     public RowQuestion(String path, String filter, String fields) {
+        this(path, filter, fields, false);
+    }
+
+    /** Asks for all entries of a list, also those that are reported and not configured. */
+    public static RowQuestion withReported(String path, String fields) {
+        return new RowQuestion(path, "", fields, true);
+    }
+
+    private RowQuestion(String path, String filter, String fields, boolean addsReported) {
+        this.addsReported = addsReported;
         this.path = parse(path);
         this.filter = filter;
         this.fields =
@@ -92,7 +109,7 @@ public final class RowQuestion {
     public Optional<String> misfit(LoadedModel model) {
         if (!byModel.containsKey(model) && !misfits.containsKey(model)) {
             try {
-                byModel.put(model, new ModelQuestion(model, path, filter, fields));
+                byModel.put(model, new ModelQuestion(model, path, filter, fields, addsReported));
             } catch (FailureException e) {
                 misfits.put(
                         model, "in the model " + model.id() + ", " + e.failure().message());

@@ -84,7 +84,8 @@ record SortedPage(VisibleList sight, ListQuery query, ListQuery.Sort sort) {
     }
 
     private Comparator<Ranked> order(SchemaNode list) {
-        Comparator<LeafValue> values = sort.descending() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        Comparator<LeafValue> ascending = LeafValue::sorted;
+        Comparator<LeafValue> values = sort.descending() ? ascending.reversed() : ascending;
         Comparator<Ranked> byValue = Comparator.comparing(Ranked::value, Comparator.nullsLast(values));
         return byValue.thenComparing(
                 list.keys().isEmpty()

@@ -26,6 +26,7 @@ import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.KeyOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -234,14 +235,20 @@ public final class PastService {
                                 .sum());
         Map<Path, String> leaves = new LinkedHashMap<>();
         for (Match match : matches) {
-            Leaves.texts(match.instance(), match.node(), BlameSearch.STORED, present.visibility(), (leaf, json) -> {
-                leaves.put(leaf, json);
-                if (leaves.size() > LEAVES_MAX) {
-                    throw new Failure.Malformed(
-                                    path, path + " has more than " + LEAVES_MAX + " leaves; ask for a part of it")
-                            .asException();
-                }
-            });
+            Leaves.texts(
+                    match.instance(),
+                    match.node(),
+                    BlameSearch.STORED.orderedBy(KeyOrder::new),
+                    present.visibility(),
+                    (leaf, json) -> {
+                        leaves.put(leaf, json);
+                        if (leaves.size() > LEAVES_MAX) {
+                            throw new Failure.Malformed(
+                                            path,
+                                            path + " has more than " + LEAVES_MAX + " leaves; ask for a part of it")
+                                    .asException();
+                        }
+                    });
         }
         return leaves;
     }

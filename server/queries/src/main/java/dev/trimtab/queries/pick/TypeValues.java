@@ -10,7 +10,9 @@ import dev.trimtab.engine.type.DerivedIdentities;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.queries.list.NaturalOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -99,6 +101,7 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
                 .filter(match -> !match.instance().schema().isSecret())
                 .flatMap(match -> values(match)
                         .map(one -> value(match.instance().schema().type().canonical(one), "")))
+                .sorted(Comparator.comparing(PickedValue::value, NaturalOrder::compare))
                 .toList();
     }
 

@@ -27,6 +27,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.queries.list.Fields;
+import dev.trimtab.queries.list.KeyOrder;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ public record ModelReads(
         Fingerprints fingerprints,
         Ownership ownership,
         Dialect dialect) {
-    private static final Set<String> PARAMETERS = Set.of("depth", "content", "defaults", "fields");
+    private static final Set<String> PARAMETERS = Set.of("depth", "content", "defaults", "fields", "ordered");
     private static final int DEPTH_MAX = 65_535;
     private static final byte[] NO_ENTRIES = "[]".getBytes(StandardCharsets.US_ASCII);
 
@@ -57,7 +58,9 @@ public record ModelReads(
         fetched.warnings().forEach(warning -> ctx.res().addHeader("Trimtab-Warning", warning));
         boolean defaults = query.truth("defaults", true);
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
-        var options = new JsonWriter.Options(media.strict(), defaults, content, depth).withAnnotations();
+        var options = new JsonWriter.Options(media.strict(), defaults, content, depth)
+                .withAnnotations()
+                .orderedBy(query.truth("ordered", false) ? KeyOrder::new : null);
         Optional<Match> match = pages.page(ctx, query, request, match(request, options, fetched), options);
         VisibleTarget visible = fields(query, request);
         if (request.visible().hasHiddenEntries(request.instance())) {

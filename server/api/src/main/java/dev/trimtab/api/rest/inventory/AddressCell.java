@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.inventory;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import com.google.common.net.InternetDomainName;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,13 @@ record AddressCell(String host, String port) {
 
     static boolean isIp(String text) {
         return InetAddresses.isInetAddress(parse(text).host());
+    }
+
+    /** Whether it is an IP address, also a mistyped one, or a domain name with a dot. One word may as well be a town. */
+    boolean isQualified() {
+        return InetAddresses.isInetAddress(host)
+                || isMistyped()
+                || (host.contains(".") && InternetDomainName.isValid(host));
     }
 
     /** YANG's {@code inet:host} would take 192.0.2.300 as a domain name. */

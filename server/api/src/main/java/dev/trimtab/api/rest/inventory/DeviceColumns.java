@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Chooses the column for each field: first by the user's choices, then by the headings and the values together. */
 final class DeviceColumns {
@@ -47,7 +48,7 @@ final class DeviceColumns {
                 .forEach(this::choose);
         chooseName();
         if (hasAddress) {
-            chooseAddresses();
+            chooseAddresses(!options.updates());
         } else if (!options.updates()) {
             findAddresses();
         }
@@ -127,24 +128,57 @@ final class DeviceColumns {
                         () -> errors.add("no column has the names; map one to 'name'"));
     }
 
-    /** Leaves out a column of street addresses, unless there is no other. */
-    private void chooseAddresses() {
-        List<Integer> all = candidates(ADDRESS);
+    /** A column of streets or towns has the same heading as one of host names. It is read only if there is no better one. */
+    private void chooseAddresses(boolean mayGuess) {
+        List<Integer> all = new ArrayList<>(candidates(ADDRESS));
         if (all.isEmpty() || meaning(all.getFirst()).isMapped()) {
             return;
         }
+        boolean hasNames = all.removeAll(chosen.getOrDefault(NAME, List.of()));
+        List<Integer> doubtful = all.stream().filter(this::hasMostlyWords).toList();
+        List<Integer> fitting = Stream.concat(
+                        all.stream()
+                                .filter(column -> !doubtful.contains(column)
+                                        && sheet.values(column).findAny().isPresent()),
+                        candidates(NAME).stream().filter(this::hasIps))
+                .toList();
+        if (!fitting.isEmpty()) {
+            chosen.put(ADDRESS, fitting);
+        } else if (!doubtful.isEmpty() && !(mayGuess && !hasNames && findAddresses())) {
+            chooseHostNames(doubtful);
+            return;
+        }
+        doubtful.forEach(
+                column -> sheet.note(
+                        "The column '" + sheet.title(column)
+                                + "' is not read: most of its values are no IP addresses or domain names. To read it, map it to address."));
+    }
+
+    private void chooseHostNames(List<Integer> columns) {
         LeafType host = sheet.headings().fields().leaf(ADDRESS).orElseThrow().type();
-        List<Integer> fitting = new ArrayList<>(all);
-        fitting.removeIf(column -> List.of(column).equals(chosen.get(NAME))
-                || sheet.values(column)
-                        .noneMatch(cell -> host.takes(AddressCell.parse(cell).host())));
-        candidates(NAME).stream().filter(this::hasIps).forEach(fitting::add);
+        List<Integer> fitting = columns.stream()
+                .filter(column -> sheet.values(column)
+                        .anyMatch(cell -> host.takes(AddressCell.parse(cell).host())))
+                .toList();
         if (!fitting.isEmpty()) {
             chosen.put(ADDRESS, fitting);
         }
+        fitting.forEach(
+                column -> sheet.note(
+                        "The column '" + sheet.title(column)
+                                + "' is read as host names, though most of its values have no domain. If they are places, map it to ignore."));
     }
 
-    private void findAddresses() {
+    private boolean hasMostlyWords(int column) {
+        return 2
+                        * sheet.values(column)
+                                .filter(cell -> AddressCell.parse(cell).isQualified())
+                                .count()
+                < sheet.values(column).count();
+    }
+
+    /** Looks for IP addresses under other headings, and returns whether it has chosen a column. */
+    private boolean findAddresses() {
         List<Integer> found = IntStream.range(0, sheet.header().size())
                 .filter(column ->
                         !meanings.containsKey(column) || meaning(column).field().equals(NAME))
@@ -160,6 +194,7 @@ final class DeviceColumns {
             sheet.note("The columns " + found.stream().map(sheet::title).toList()
                     + " have IP addresses. Map one to address.");
         }
+        return found.size() == 1;
     }
 
     /** Whether at least half of the rows have one. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * schema of the root has {@code x-menu}: the hints of all nodes that have a place in the menu, in their order.
  *
  * <p>A model may bring hints along, as {@code yang/NAME/VERSION/hints.json} on the class path. Those that are configured below {@code
- * /system/hints} take their place, node by node.
+ * /system/hints} take their place, node by node. {@link StandardHints} add what neither has.
  */
 public final class Hints {
     private final ReadService reads;
@@ -48,6 +48,7 @@ public final class Hints {
         Map<String, ObjectNode> hints = new HashMap<>();
         broughtBy(model.id()).forEach(hint -> put((ObjectNode) hint, hints));
         reads.hints(model.id().name()).forEach(hint -> put((ObjectNode) Json.read(hint), hints));
+        StandardHints.addTo(hints, model);
         return hints;
     }
 
@@ -70,7 +71,11 @@ public final class Hints {
     }
 
     private static JsonNode broughtBy(ModelId model) {
-        String file = "/yang/" + model.name() + "/" + model.version() + "/hints.json";
+        return file("/yang/" + model.name() + "/" + model.version() + "/hints.json");
+    }
+
+    /** A JSON array on the class path; an empty one if there is no such file. */
+    static JsonNode file(String file) {
         try (InputStream in = Hints.class.getResourceAsStream(file)) {
             return in == null ? Json.array() : Json.read(in.readAllBytes());
         } catch (IOException e) {

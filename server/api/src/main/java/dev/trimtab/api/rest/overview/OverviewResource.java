@@ -18,6 +18,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ public record OverviewResource(ReadService reads, Hints hints) {
     }
 
     /** A leaf of the entry of a target, or of all, by their names. */
-    private static Map<String, String> leaf(Optional<VisibleTarget> system, String target, String leaf) {
+    public static Map<String, String> leaf(Optional<VisibleTarget> system, String target, String leaf) {
         var pattern = RulePattern.parse("/system/targets/target[name=" + target + "]/" + leaf);
         Map<String, String> values = new HashMap<>();
         system.ifPresent(seen -> LeafValues.of(pattern, seen)
@@ -98,7 +99,7 @@ public record OverviewResource(ReadService reads, Hints hints) {
         List<TargetFiguresDto> shown = all.stream()
                 .sorted(Comparator.comparing(target -> QUIET.contains(target.sync())))
                 .limit(SHOWN_MAX)
-                .sorted(Comparator.comparing(TargetFiguresDto::name))
+                .sorted(Comparator.comparing(TargetFiguresDto::name, NaturalOrder::compare))
                 .map(target -> target.withDescription(
                         leaf(system, target.name(), "description").get(target.name())))
                 .toList();
@@ -108,6 +109,7 @@ public record OverviewResource(ReadService reads, Hints hints) {
                         sync,
                         counters.stream().map(FigureCounter::total).toList(),
                         shown)
+                .withVersion(model.id().version())
                 .withName(root.path("plural").textValue());
     }
 }

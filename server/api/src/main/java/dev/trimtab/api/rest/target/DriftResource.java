@@ -12,14 +12,19 @@ import dev.trimtab.contract.targets.BackendHoldDto;
 import dev.trimtab.contract.targets.CorrectionDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.NaturalOrder;
 import dev.trimtab.southbound.BackendCorrections;
 import dev.trimtab.southbound.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.BackendImports;
 import dev.trimtab.southbound.BackendService;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Configuration drift of a target's backends: {@code /api/v1/targets/{target}/drift}. */
@@ -89,10 +94,31 @@ public record DriftResource(BackendService backends, Changes changes) {
     }
 
     private static Stream<ApiEditDto> edits(VisibleDrift drift) {
-        return drift.edits().stream()
+        return byEntries(drift.edits())
                 .map(edit -> TransactionJson.edits(List.of(edit))
                         .getFirst()
                         .withDefault(Dtos.raw(drift.defaults().get(edit.path()))));
+    }
+
+    /** The differences of one entry keep their order, and so do the top nodes. */
+    private static Stream<Edit> byEntries(List<Edit> edits) {
+        return edits.stream()
+                .collect(Collectors.groupingBy(
+                        edit -> edit.path().elements().stream()
+                                .limit(1)
+                                .map(PathElement::name)
+                                .toList(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(some ->
+                        some.stream().sorted(Comparator.comparing(DriftResource::entry, NaturalOrder::compare)));
+    }
+
+    private static String entry(Edit edit) {
+        String path = edit.path().toString();
+        return path.substring(0, path.lastIndexOf(']') + 1);
     }
 
     public CorrectionDto correct(Call<?> call) {

@@ -1,16 +1,17 @@
 package dev.trimtab.api.rest.target;
 
-import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.target.TargetColumns.id;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
-import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.targets.ResourceUrlDto;
 import dev.trimtab.contract.targets.TargetDto;
 import dev.trimtab.contract.targets.TargetListDto;
@@ -28,36 +29,42 @@ import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The targets: {@code /api/v1/targets}. */
-public record TargetResource(Configurations configurations, ReadService reads) {
+public record TargetResource(Configurations configurations, ReadService reads, FeaturePorts features) {
     /** The settings that {@link #dto} has already. */
     private static final Set<String> TOLD = Set.of("name", "model", "version");
 
     private static final JsonWriter.Options SETTINGS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
 
     private static final int LIMIT_MAX = 1000;
+    private static final String PARTLY = "partly-in-effect";
     private static final List<String> SYNC =
-            List.of("none", "in-sync", "drifted", "pending", "refused", "unreachable", "not-verified", "held");
+            Stream.concat(TargetColumns.SYNC.stream(), Stream.of(PARTLY)).toList();
 
     public JsonNode list(Call<?> call) {
         Query query = call.query();
         long limit = query.number("limit", 1, LIMIT_MAX, Integer.MAX_VALUE);
         String cursor = query.text("cursor", "");
         boolean details = query.truth("details", false);
-        Predicate<TargetId> isNamed = named(call);
+        boolean counts = query.truth("counts", false);
+        var order = new TargetOrder(query.text("sort"));
+        var columns = new TargetColumns(reads, features, call.principal());
+        Predicate<TargetId> isNamed = named(call, columns);
         Predicate<TargetId> isWanted = isNamed.and(inSync(call));
-        List<VisibleTarget> all = configurations.all(query, call.principal()).stream()
+        NavigableMap<TargetOrder.Place, VisibleTarget> all = new TreeMap<>(order.comparator());
+        configurations.all(query, call.principal()).stream()
                 .filter(one -> isWanted.test(id(one)))
-                .toList();
-        List<VisibleTarget> rest = all.stream()
-                .filter(one -> id(one).value().compareTo(cursor) > 0)
-                .toList();
-        List<VisibleTarget> page = rest.stream().limit(limit).toList();
+                .filter(hasHealth(query, columns))
+                .forEach(one -> all.put(order.place(one, columns), one));
+        var rest = cursor.isEmpty() ? all : all.tailMap(TargetOrder.Place.ofCursor(cursor), false);
+        var page = rest.entrySet().stream().limit(limit).toList();
         List<String> loading = configurations.loading(call.principal()).stream()
                 .filter(isNamed)
                 .map(TargetId::value)
@@ -66,28 +73,36 @@ public record TargetResource(Configurations configurations, ReadService reads) {
                 List.of(),
                 nullIfEmpty(loading),
                 limit > LIMIT_MAX ? null : all.size(),
-                page.size() < rest.size() ? id(page.getLast()).value() : null);
-        return list.toJson()
-                .set(
-                        "targets",
-                        Wire.write(each(
-                                page,
-                                one -> details
-                                        ? detailed(call, one)
-                                        : dto(one.view().snapshot()).toJson())));
+                page.size() < rest.size() ? page.getLast().getKey().cursor() : null);
+        ObjectNode json = list.toJson();
+        ArrayNode rows = json.putArray("targets");
+        for (var entry : page) {
+            VisibleTarget one = entry.getValue();
+            ObjectNode row =
+                    details ? detailed(call, one) : dto(one.view().snapshot()).toJson();
+            if (counts) {
+                columns.portsDown(one).ifPresent(count -> row.put("ports-down", count));
+                columns.alarms(id(one)).ifPresent(count -> row.put("alarms", count));
+            }
+            rows.add(row);
+        }
+        return json;
     }
 
-    private static TargetId id(VisibleTarget target) {
-        return target.view().snapshot().target();
-    }
-
-    private Predicate<TargetId> named(Call<?> call) {
+    private Predicate<TargetId> named(Call<?> call, TargetColumns columns) {
         String search = call.query().text("search", "").toLowerCase(Locale.ROOT);
+        boolean inAddress = call.query().truth("search-address", false);
         Set<TargetId> selected = call.query()
                 .selector()
                 .map(selector -> Set.copyOf(reads.select(call.principal(), selector)))
                 .orElse(null);
-        return target -> target.value().contains(search) && (selected == null || selected.contains(target));
+        Predicate<TargetId> isFound = target -> target.value().contains(search)
+                || (inAddress
+                        && columns.address(target)
+                                .filter(address ->
+                                        address.toLowerCase(Locale.ROOT).contains(search))
+                                .isPresent());
+        return isFound.and(target -> selected == null || selected.contains(target));
     }
 
     private Predicate<TargetId> inSync(Call<?> call) {
@@ -96,8 +111,23 @@ public record TargetResource(Configurations configurations, ReadService reads) {
         }
         List<String> wanted = call.query().words("sync", SYNC);
         return target -> state(call, target)
-                .filter(state -> wanted.contains(state.path("sync").asText()))
+                .filter(state -> wanted.contains(state.path("sync").asText())
+                        || (wanted.contains(PARTLY)
+                                && isInSync(state)
+                                && state.path(PARTLY).asBoolean()))
                 .isPresent();
+    }
+
+    private static Predicate<VisibleTarget> hasHealth(Query query, TargetColumns columns) {
+        String list = query.text("figure");
+        String health = query.text("health");
+        if (list == null && health == null) {
+            return _ -> true;
+        }
+        if (list == null || health == null) {
+            throw Json.malformed("the query parameters 'figure' and 'health' need each other");
+        }
+        return columns.hasHealth(list, health);
     }
 
     /** One target, with its settings and its state where the caller may see them. These are data of the model {@code system}. */

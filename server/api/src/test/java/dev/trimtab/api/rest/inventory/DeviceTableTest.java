@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,10 @@ final class DeviceTableTest {
         Name,Management IP + a,127.0.0.1:6030 + b,[::1]:830         | a{address=127.0.0.1, port=6030} + b{address=::1, port=830}
         Name,IPv4 Address,IPv6 Address + a,127.0.0.1/8, + b,,::1/128 | a{address=127.0.0.1} + b{address=::1}
         Name,Address,IP + a,1 Main Street,127.0.0.1                 | a{address=127.0.0.1}
+        Name,Address,IP Address + a,Ulm,127.0.0.1 + b,Bonn,127.0.0.2 | a{address=127.0.0.1} + b{address=127.0.0.2}
+        Name,Address,Loopback + a,Ulm,127.0.0.1                     | a{address=127.0.0.1}
+        Name,Address,IP + a,a.example,127.0.0.1                     | a{address=a.example}
+        Name,Address + a,localhost                                  | a{address=localhost}
         Name,Loopback,Gateway + a,127.0.0.1,127.0.0.2               | a{address=127.0.0.1}
         Name,Inband,Outband + a,127.0.0.1,127.0.0.2                 | a{}
         Host,IP + a,127.0.0.1                                       | a{address=127.0.0.1}
@@ -66,5 +71,17 @@ final class DeviceTableTest {
         """)
     void wrongValueIsAFaultOfItsRow(String file, String fault) {
         assertThat(read(file).faults().messages()).singleElement().asString().contains(fault);
+    }
+
+    @Test
+    void columnOfTownsIsNeverTakenWithoutANote() {
+        DeviceTable table = read("Name,Address,IP Address + a,Ulm,127.0.0.1 + b,Bonn,");
+
+        assertThat(table.sheet.notes()).singleElement().asString().contains("'Address' is not read");
+        assertThat(table.faults().messages()).singleElement().asString().contains("IP Address: it is empty");
+        assertThat(read("Name,Address + a,Ulm").sheet.notes())
+                .singleElement()
+                .asString()
+                .contains("read as host names");
     }
 }

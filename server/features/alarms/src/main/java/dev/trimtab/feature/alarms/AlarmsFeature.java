@@ -2,6 +2,7 @@ package dev.trimtab.feature.alarms;
 
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
+import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
@@ -10,6 +11,7 @@ import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.contract.alarms.AlarmsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.action.Actions;
@@ -50,6 +52,7 @@ import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -172,6 +175,15 @@ public final class AlarmsFeature implements Feature {
     @Override
     public List<AlarmSource> alarms() {
         return own;
+    }
+
+    @Override
+    public Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
+        var rights = new AlarmRights(kernel.authorizer(), principal);
+        return Optional.of(running.get().list().all().stream()
+                .filter(alarm ->
+                        alarm.needsSomebody() && rights.mayRead(alarm.id().resource()))
+                .collect(Collectors.groupingBy(alarm -> alarm.id().target(), Collectors.counting())));
     }
 
     @Override

@@ -1,0 +1,93 @@
+package dev.trimtab.api.rest.target;
+
+import com.google.common.base.Suppliers;
+import dev.trimtab.api.platform.FeaturePorts;
+import dev.trimtab.api.rest.model.Hints;
+import dev.trimtab.api.rest.overview.ListHealth;
+import dev.trimtab.api.rest.overview.OverviewResource;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** What the list of targets is filtered and sorted by, as one principal sees it. Reads only what is asked for. For one request. */
+final class TargetColumns {
+    static final List<String> NAMES = List.of("name", "address", "model", "sync", "ports-down", "drift", "alarms");
+
+    /** The values of {@code state/sync}, the worst last. */
+    static final List<String> SYNC =
+            List.of("none", "in-sync", "not-verified", "pending", "drifted", "unreachable", "refused", "held");
+
+    private final Hints hints;
+    private final Optional<VisibleTarget> system;
+    private final Supplier<Optional<Map<TargetId, Long>>> alarms;
+    private final Map<String, Map<String, String>> leaves = new HashMap<>();
+    private final Map<LoadedModel, ListHealth> ports = new HashMap<>();
+
+    TargetColumns(ReadService reads, FeaturePorts features, Principal principal) {
+        hints = new Hints(reads);
+        system = reads.find(principal, Action.READ, TargetId.SYSTEM);
+        alarms = Suppliers.memoize(() -> features.openAlarms(principal));
+    }
+
+    static TargetId id(VisibleTarget target) {
+        return target.view().snapshot().target();
+    }
+
+    /** A text whose natural order is that of a column; empty if the value is not known. */
+    Optional<String> sortKey(String column, VisibleTarget target) {
+        return switch (column) {
+            case "address" -> address(id(target));
+            case "model" -> Optional.of(target.model().id().toString());
+            case "sync" -> leaf("state/sync", id(target)).map(SYNC::indexOf).map(String::valueOf);
+            case "ports-down" -> portsDown(target).map(String::valueOf);
+            case "drift" -> leaf("state/drift/differences", id(target));
+            case "alarms" -> alarms(id(target)).map(String::valueOf);
+            default -> throw new IllegalArgumentException("no column " + column);
+        };
+    }
+
+    Optional<String> address(TargetId target) {
+        return leaf("connection/address", target);
+    }
+
+    private Optional<String> leaf(String path, TargetId target) {
+        return Optional.ofNullable(
+                leaves.computeIfAbsent(path, _ -> OverviewResource.leaf(system, PathElement.ANY, path))
+                        .get(target.value()));
+    }
+
+    /** Empty if the target reports the health of no port. */
+    Optional<Integer> portsDown(VisibleTarget target) {
+        ListHealth.Counts counts = ports.computeIfAbsent(target.model(), model -> ListHealth.ofPorts(hints.of(model)))
+                .count(target);
+        boolean areAllOff = counts.total() > 0 && counts.of(ListHealth.Tone.UNUSED) == counts.total();
+        return counts.reported() > 0 || areAllOff ? Optional.of(counts.of(ListHealth.Tone.BAD)) : Optional.empty();
+    }
+
+    /** Empty on a server that keeps no alarms. */
+    Optional<Long> alarms(TargetId target) {
+        return alarms.get().map(all -> all.getOrDefault(target, 0L));
+    }
+
+    /** Whether an entry of a list has the health of this title. */
+    Predicate<VisibleTarget> hasHealth(String list, String title) {
+        Map<LoadedModel, ListHealth> byModel = new HashMap<>();
+        return target -> byModel
+                .computeIfAbsent(target.model(), model -> new ListHealth(list, hints.of(model)))
+                .count(target)
+                .known()
+                .elementSet()
+                .stream()
+                .anyMatch(health -> health.title().equals(title));
+    }
+}
