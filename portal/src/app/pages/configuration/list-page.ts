@@ -34,6 +34,7 @@ import { Value } from '../../ui/value';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { OwnerMark } from '../../ui/owner';
 import { ColumnChooser } from './column-chooser';
+import { DeviceValue } from './device-value';
 import { SelectionBar } from './selection-bar';
 
 const PAGE = 50;
@@ -53,6 +54,7 @@ type Entry = Record<string, unknown>;
     ColumnChooser,
     CopyButton,
     Crumbs,
+    DeviceValue,
     Empty,
     FilterBox,
     Icon,
