@@ -41,6 +41,9 @@ class AnsibleTest(unittest.TestCase):
             closed.bind(("127.0.0.1", 0))
             self.shell(f"ansible-playbook '{HERE}/outcomes.yml' -e '{json.dumps({'closed': closed.getsockname()[1]})}'")
 
+    def test_small_edits(self):
+        self.shell(f"ansible-playbook '{HERE}/small-edits.yml' --diff")
+
     def test_drift(self):
         self.shell(f"ansible-playbook '{HERE}/drift.yml' --diff")
 

@@ -7,7 +7,7 @@ const demo = (main, ...args) => ['-cp', file('test/fixtures/target/trimtab-demo.
 
 /** Something that a server configures, in a process of its own. */
 export class Backend {
-  /** A gNMI device that knows the model `device` only, and so refuses the configuration of any other. */
+  /** A gNMI device that knows the models `device` and `switch` only, and so refuses the configuration of any other. */
   static device() {
     return Backend.start(demo('device.SimulatedDeviceMain', '0'), /simulated device at \S+:(\d+)/);
   }

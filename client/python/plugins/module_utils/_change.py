@@ -78,7 +78,7 @@ def _settle(module: Module, findings: list[Json]) -> list[str]:
         _drift.report(module, findings)
         return []
     if entries := _drift.places_of(findings, "unmanaged"):
-        raise TaskError(f"Trimtab deletes only what it manages, so import this first: {summary(entries)}")
+        raise TaskError(f"Trimtab deletes only what it manages, so add import: true for: {summary(entries)}")
     _drift.report(module, [one for one in findings if not one["edits"]])
     if drifted := [one["target"] for one in findings if one["edits"]]:
         _drift.correct(module, _drift.by_name(drifted), within=findings)

@@ -29,8 +29,10 @@ options:
         description:
           - V(update) merges the value. V(replace) also deletes what the value leaves out.
           - V(create) fails if the node exists. V(allocate) gives a leaf the next free value of its pool.
+          - V(add) and V(remove) edit a leaf-list by the values in a list. Its other values stay, also at the device.
+          - V(move) gives an entry the position of O(operations[].insert).
         type: str
-        choices: [update, replace, delete, create, allocate]
+        choices: [update, replace, delete, create, allocate, add, remove, move]
         default: update
       path:
         description: The node, such as C(/site[site-id=berlin]). The key C(*) matches each entry.
@@ -39,6 +41,16 @@ options:
       value:
         description: The node's value. Quote a string that looks like a number.
         type: raw
+      insert:
+        description: The position of the entry in its ordered list.
+        type: str
+        choices: [first, last, before, after]
+      point:
+        description: The other entry for V(before) and V(after), by its key or its path.
+        type: str
+      import:
+        description: First imports the entries that the operation refers to, if only the device has them.
+        type: bool
       target:
         description: Another target than that of the task.
         type: str
@@ -47,7 +59,7 @@ options:
         type: str
   state:
     description:
-      - With V(absent), each operation deletes the node at its path, and its value is ignored.
+      - With V(absent), each operation deletes the node at its path, and its value is ignored. V(add) removes its values.
       - A path must then name a list entry or a leaf, or have no value.
     type: str
     choices: [present, absent]
@@ -104,6 +116,13 @@ EXAMPLES = """
     operations:
       - path: /interfaces/interface[name=*]/config/mtu
         value: 9000
+
+- name: Add a VLAN to the uplinks, and put a rule before the last one
+  trimtab.control.config:
+    selector: role=access
+    operations:
+      - {operation: add, path: "/interfaces/interface[name=eth1]/vlans", value: [30]}
+      - {path: "/acl/rule[name=dns]", value: {action: permit, port: 53}, insert: before, point: deny-all}
 
 - name: Add or remove a VLAN with the next free ID
   trimtab.control.config:
@@ -162,10 +181,14 @@ from ..module_utils._module import Module
 def main() -> None:
     where = {"target": {"type": "str"}, "selector": {"type": "str"}}
     either = [list(where)]
+    kinds = ["update", "replace", "delete", "create", "allocate", "add", "remove", "move"]
     operation = {
-        "operation": {"choices": ["update", "replace", "delete", "create", "allocate"], "default": "update"},
+        "operation": {"choices": kinds, "default": "update"},
         "path": {"required": True},
         "value": {"type": "raw"},
+        "insert": {"choices": ["first", "last", "before", "after"]},
+        "point": {"type": "str"},
+        "import": {"type": "bool"},
         **where,
     }
     options = {

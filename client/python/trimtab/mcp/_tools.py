@@ -18,13 +18,19 @@ Limit = Annotated[int, Field(ge=1, le=200)]
 
 
 class Operation(BaseModel, extra="forbid"):
-    """`update` merges the value, and `replace` also deletes what the value leaves out. Name a target or a selector."""
+    """`update` merges the value, and `replace` also deletes what the value leaves out. Name a target or a selector.
 
-    operation: Literal["create", "update", "replace", "delete", "allocate"]
+    `add` and `remove` edit a leaf-list by the values in an array. `insert` and `point` place an entry of an ordered
+    list, as in RFC 8040, and `move` does only that. A person must first import what only the device has.
+    """
+
+    operation: Literal["create", "update", "replace", "delete", "allocate", "add", "remove", "move"]
     target: Text | None = None
     selector: Text | None = None
     path: Text
     value: Any = None
+    insert: Literal["first", "last", "before", "after"] | None = None
+    point: Text | None = None
 
 
 Operations = Annotated[list[Operation], Field(min_length=1, max_length=200)]

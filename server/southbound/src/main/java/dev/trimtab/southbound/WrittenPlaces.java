@@ -1,5 +1,9 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.diff.LeafListValues;
+import java.util.stream.Stream;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Multimap;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.AnswerSource;
@@ -23,7 +27,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * The places of one target that some valid operations write, without those that their change sends anyway. An update writes only the nodes
- * in its value. Any other operation writes its whole node.
+ * in its value, and an edit of a leaf-list only the values that it names. A move writes the order of its list. Any other operation writes its
+ * whole node.
  */
 final class WrittenPlaces {
     private static final int UNMANAGED_MAX = 1000;
@@ -32,6 +37,8 @@ final class WrittenPlaces {
     private final TargetSnapshot present;
     private final Set<Path> sent;
     private final Set<Path> whole = new HashSet<>();
+    private final Set<Path> orders = new HashSet<>();
+    private final Multimap<Path, Operation.Values> values = ArrayListMultimap.create();
 
     /** Their keys may be wildcards. */
     private final List<Path> deleted = new ArrayList<>();
@@ -54,6 +61,10 @@ final class WrittenPlaces {
                     if (node != null) {
                         TreeEdits.merge(draft, model, at, node);
                     }
+                } else if (operation instanceof Operation.Values edit) {
+                    values.put(visible.resolve(edit.path()).path(), edit);
+                } else if (operation instanceof Operation.Move) {
+                    orders.add(Nodes.list(visible.resolve(operation.path()).path()));
                 } else if (operation instanceof Operation.Delete) {
                     deleted.add(operation.path());
                 } else if (!(operation instanceof Operation.Require)) {
@@ -76,15 +87,31 @@ final class WrittenPlaces {
                 && Nodes.instance(present.model(), path)
                         .filter(at -> at.schema().kind() == SchemaNode.Kind.LIST && !at.isEntry())
                         .isPresent();
-        return isOrder ? isInWholeNode(path) : contains(path);
+        return isOrder
+                ? orders.contains(path) || isInWholeNode(path)
+                : isWritten(path) || values.values().stream().anyMatch(edit -> isMissed(edit, difference));
+    }
+
+    /** Whether a difference shows that a device lacks an added value, or has a removed one. */
+    private boolean isMissed(Operation.Values edit, Edit difference) {
+        Instance at = visible.resolve(edit.path());
+        if (!difference.path().equals(at.path())) {
+            return difference.before() == null && difference.path().contains(at.path()) && !edit.isRemoval();
+        }
+        String shown = difference.before();
+        Set<String> has = shown == null ? Set.of() : LeafListValues.texts(at.schema(), TreeEdits.decode(present.model(), at, shown)).collect(Collectors.toSet());
+        return Stream.ofNullable(ValueReader.readAnnotated(present.model(), at, edit.value()).node())
+                .flatMap(node -> LeafListValues.texts(at.schema(), node))
+                .anyMatch(value -> has.contains(value) == edit.isRemoval());
     }
 
     /** Whether something is written at or below a node. */
     boolean contains(Path node) {
-        return !Nodes.isWithin(node, sent)
-                && (!Nodes.at(merged, node).isEmpty()
-                        || isInWholeNode(node)
-                        || whole.stream().anyMatch(node::contains));
+        return !Nodes.isWithin(node, sent) && (isWritten(node) || values.keySet().stream().anyMatch(node::contains));
+    }
+
+    private boolean isWritten(Path node) {
+        return !Nodes.at(merged, node).isEmpty() || isInWholeNode(node) || whole.stream().anyMatch(node::contains);
     }
 
     private boolean isInWholeNode(Path path) {

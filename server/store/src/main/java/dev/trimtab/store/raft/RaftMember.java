@@ -1,5 +1,7 @@
 package dev.trimtab.store.raft;
 
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.core.log.StoreState;
 import dev.trimtab.store.node.ClusterSettings;
@@ -287,6 +289,14 @@ public final class RaftMember implements AutoCloseable {
 
     /** Takes a snapshot, and deletes the log before it. */
     public CompletableFuture<Void> compact() {
+        // Ratis does not cancel the timer of an earlier request, which then fails whichever request is waiting.
+        return requestSnapshot()
+                .exceptionallyCompose(failure -> Throwables.getRootCause(failure) instanceof TimeoutIOException
+                        ? requestSnapshot()
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Void> requestSnapshot() {
         var request = SnapshotManagementRequest.newCreate(
                 client, server.getId(), group, calls.incrementAndGet(), SNAPSHOT_TIMEOUT.toMillis());
         CompletableFuture<RaftClientReply> reply = server.snapshotManagementAsync(request);

@@ -1,0 +1,78 @@
+// One VLAN and one rule on switches that were never imported.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, afterEach, before, it } from 'node:test';
+import { look } from './accessibility.mjs';
+import { Backend } from './backend.mjs';
+import { home, Portal } from './server.mjs';
+
+const SWITCHES = ['small-1', 'small-2'];
+const RULES = [
+  { name: 'ssh', action: 'permit' },
+  { name: 'deny-all', action: 'deny' },
+];
+let portal, device;
+
+before(
+  async () => {
+    [device, portal] = await Promise.all([Backend.device(), Portal.start()]);
+    const source = ['trimtab-device.yang', 'trimtab-switching.yang'].map(name => ({
+      'file-name': name,
+      text: readFileSync(join(home, 'test/fixtures/src/main/resources/yang/device', name), 'utf8'),
+      implemented: true,
+    }));
+    await portal.request('PUT', '/api/v1/models/small/1.0.0', { source });
+    const connection = { address: '127.0.0.1', port: Number(device.at), tls: false };
+    for (const [index, name] of SWITCHES.entries()) {
+      await device.configure(name, '/interfaces/interface[name=eth1]', { 'trimtab-switching:vlans': [101 + index] });
+      await device.configure(name, '/acl', { rule: RULES });
+      await portal.request('PUT', `/system/v1.0.x/system/system/targets/target/${name}`, { model: 'small', version: '1.0.0', connection });
+    }
+  },
+  { timeout: 180_000 },
+);
+afterEach(() => portal.leave());
+after(async () => {
+  await device?.stop();
+  for (const name of SWITCHES) await portal.request('DELETE', `/api/v1/targets/${name}`);
+  await portal.request('DELETE', '/api/v1/models/small/1.0.0');
+});
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const change = query => portal.signedIn(`ask?change=true&devices=true&${new URLSearchParams({ selector: 'trimtab/model=small', ...query })}`);
+const data = path => portal.request('GET', `/api/v1/targets/small-2/data?path=${path}`);
+
+async function commit(page) {
+  await Promise.all([page.waitForResponse(/\/commit/), page.getByRole('button', { name: /^Commit/ }).click()]);
+}
+
+it('adds a VLAN, and keeps those of each switch', async () => {
+  const page = await change({ path: '/interfaces/interface' });
+  await page.getByLabel('Field to change').selectOption({ label: 'VLANs' });
+  await page.locator('tt-many-control input').fill('30');
+  await look(portal, page, 'small-edits add');
+  await button(page, 'Add to 2 entries').click();
+  await button(page, 'Import and go on').waitFor();
+  await look(portal, page, 'small-edits import');
+  await button(page, 'Import and go on').click();
+  await button(page, 'Add 30 to VLANs on interface eth1 of 2 targets').waitFor();
+  await commit(page);
+
+  assert.match(JSON.stringify(await data('/interfaces')), /\[102,30]/);
+});
+
+it('puts a rule before another', async () => {
+  const page = await change({ path: '/acl/rule', filter: 'name = deny-all' });
+  await button(page, 'Insert beside them').click();
+  await page.locator('#field-name').fill('dns');
+  await page.locator('#field-action').selectOption({ index: 1 });
+  await look(portal, page, 'small-edits insert');
+  await button(page, 'Insert it in 2 lists').click();
+  await button(page, 'Import and go on').click();
+  await button(page, 'Add rule dns before deny-all on 2 targets').click();
+  await look(portal, page, 'small-edits review');
+  await commit(page);
+
+  assert.match(JSON.stringify(await data('/acl')), /"ssh".*"dns".*"deny-all"/);
+});
