@@ -132,7 +132,8 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         if (problem.document().has("importable") && !problem.violations().isEmpty()) {
             lines.add(Plain.safe(problem.detail()));
         }
-        if (problem.document().path("faults").size() > 1) { problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
+        if (problem.document().path("faults").size() > 1) {
+            problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
         }
         JsonNode targets = problem.document().path("targets");
         if (!problem.refusals().isEmpty() && targets.size() > 1) {

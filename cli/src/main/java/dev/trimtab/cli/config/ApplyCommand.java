@@ -79,7 +79,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private final PlannedChange change;
 
     private final RolloutOption rollout = new RolloutOption();
- private final ImportOption imports = new ImportOption();
+    private final ImportOption imports = new ImportOption();
 
     public ApplyCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -114,7 +114,8 @@ public final class ApplyCommand implements Callable<Integer> {
                 .forEach(terminal::warn);
         try (ApiClient api = server.connect()) {
             ObjectNode body = transaction.body(api);
- return imports.offering(change, isImporting -> rollout.make(api, change, isImporting ? ImportOption.in(body) : body));
+            return imports.offering(
+                    change, isImporting -> rollout.make(api, change, isImporting ? ImportOption.in(body) : body));
         }
     }
 

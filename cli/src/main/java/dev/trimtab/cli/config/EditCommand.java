@@ -126,7 +126,9 @@ public final class EditCommand implements Callable<Integer> {
                 Call.of(ReviewsApi.CREATE_CHANGE_SET).body(title).send(api).id();
         boolean awaitsApproval = false;
         try {
-            var replacement = new OperationDto("replace", path.text()).withTarget(target.name()).withValue(after);
+            var replacement = new OperationDto("replace", path.text())
+                    .withTarget(target.name())
+                    .withValue(after);
             Call.of(ReviewsApi.ADD_OPERATIONS, changeSet)
                     .body(new OperationsDto(List.of(replacement)))
                     .json(api);

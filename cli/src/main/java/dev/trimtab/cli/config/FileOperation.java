@@ -29,8 +29,11 @@ record FileOperation(
         String kind,
         String target,
         String selector,
-        ConfigPath path, @Nullable Node value, ObjectNode options) {
-    private static final List<String> MEMBERS = List.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
+        ConfigPath path,
+        @Nullable Node value,
+        ObjectNode options) {
+    private static final List<String> MEMBERS =
+            List.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
 
     /**
      * Reads an operation. What is left out has its default; what is there but blank is refused.
@@ -55,12 +58,18 @@ record FileOperation(
                     "the value is blank; write \"\" for an empty text, or 'operation: delete' without it");
         }
         ObjectNode options = Json.object();
-        Stream.of("insert", "point").filter(object.members()::containsKey).forEach(name -> options.put(name, text(object, name, "")));
+        Stream.of("insert", "point")
+                .filter(object.members()::containsKey)
+                .forEach(name -> options.put(name, text(object, name, "")));
         Optional.ofNullable(object.members().get("import")).ifPresent(flag -> options.set("import", flag.json()));
-        return new FileOperation( file, text(object, "operation", value == null && options.has("insert") ? "move" : "update"),
+        return new FileOperation(
+                file,
+                text(object, "operation", value == null && options.has("insert") ? "move" : "update"),
                 text(object, "target", ""),
                 text(object, "selector", ""),
-                path(object), value, options);
+                path(object),
+                value,
+                options);
     }
 
     private static ConfigPath path(Node.Mapping object) {
@@ -90,7 +99,11 @@ record FileOperation(
 
     /** As {@code POST /api/v1/transactions} takes it. */
     ObjectNode json(ModelNode root) {
-        ObjectNode json = new OperationDto(kind, path.text()).withTarget(target.isEmpty() ? null : target).withSelector(selector.isEmpty() ? null : selector).toJson().setAll(options);
+        ObjectNode json = new OperationDto(kind, path.text())
+                .withTarget(target.isEmpty() ? null : target)
+                .withSelector(selector.isEmpty() ? null : selector)
+                .toJson()
+                .setAll(options);
         Node given = value;
         if (given != null && kind.equals("allocate")) {
             json.set("value", given.json()); // options, which are no value of the model

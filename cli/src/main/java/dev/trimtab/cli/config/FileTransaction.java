@@ -59,8 +59,8 @@ final class FileTransaction {
             if (!(part instanceof Node.Mapping)) {
                 throw new DocumentException(part.line(), "a configuration is an object, such as 'name: value'");
             }
-            operations.add(
-                    new FileOperation(file, replace ? "replace" : "update", target, selector, ConfigPath.ROOT, part, Json.object()));
+            operations.add(new FileOperation(
+                    file, replace ? "replace" : "update", target, selector, ConfigPath.ROOT, part, Json.object()));
         } else if (part instanceof Node.Mapping object
                 && object.members().get("operations") instanceof Node.Sequence list) {
             list.items().forEach(item -> operations.add(FileOperation.of(file, item)));

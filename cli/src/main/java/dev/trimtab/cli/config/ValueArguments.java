@@ -52,20 +52,27 @@ final class ValueArguments extends Arguments {
     private final Supplier<Boolean> replace =
             flag("--replace", "replaces the node with the value; by default, the value is merged into the node");
 
-    private final Supplier<List<String>> added = repeatedOption("--add VALUE", "adds a value to a leaf-list, in place of VALUE; its other values stay, also those that only the device has");
+    private final Supplier<List<String>> added = repeatedOption(
+            "--add VALUE",
+            "adds a value to a leaf-list, in place of VALUE; its other values stay, also those that only the device has");
 
-    private final Supplier<List<String>> removed = repeatedOption("--remove VALUE", "removes a value from a leaf-list in the same way");
+    private final Supplier<List<String>> removed =
+            repeatedOption("--remove VALUE", "removes a value from a leaf-list in the same way");
 
-    private final Supplier<String> insert = option("--insert WHERE", "puts the entry first, last, before or after another in an ordered list; without a value, it only moves the entry");
+    private final Supplier<String> insert = option(
+            "--insert WHERE",
+            "puts the entry first, last, before or after another in an ordered list; without a value, it only moves the entry");
 
-    private final Supplier<String> point = option("--point ENTRY", "with --insert before or after: the other entry, by its key or its path");
+    private final Supplier<String> point =
+            option("--point ENTRY", "with --insert before or after: the other entry, by its key or its path");
 
     ValueArguments(Terminal terminal) {
         this.terminal = terminal;
     }
 
     /** @throws WrongInputException when there is not exactly one value, or it cannot be read */
-    private Node value() throws IOException { if (valuesGiven() != 1) {
+    private Node value() throws IOException {
+        if (valuesGiven() != 1) {
             throw new WrongInputException(
                     textFile.get().isEmpty()
                             ? "give one of VALUE and --file"
@@ -80,13 +87,16 @@ final class ValueArguments extends Arguments {
     }
 
     private long valuesGiven() {
-        return Stream.of(value.get(), file.get(), textFile.get()).filter(Optional::isPresent).count();
+        return Stream.of(value.get(), file.get(), textFile.get())
+                .filter(Optional::isPresent)
+                .count();
     }
 
     /** The operations of {@code --remove} and {@code --add}. Each value is one text, whatever it begins with. */
     private OperationDto[] valueEdits(ModelNode at) {
         if (valuesGiven() > 0 || replace.get() || isPlaced()) {
-            throw new WrongInputException("--add and --remove cannot be used with VALUE, a file, --replace or --insert; repeat the option for each value");
+            throw new WrongInputException(
+                    "--add and --remove cannot be used with VALUE, a file, --replace or --insert; repeat the option for each value");
         }
         return Stream.of(Map.entry("remove", removed.get()), Map.entry("add", added.get()))
                 .filter(edit -> !edit.getValue().isEmpty())
@@ -115,12 +125,17 @@ final class ValueArguments extends Arguments {
     private static Node parse(String text) {
         return DocumentReader.beginsAsJson(text)
                 ? InputFile.naming("VALUE", () -> DocumentReader.DEFAULT.json(text))
-                : scalar(text); }
+                : scalar(text);
+    }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
     Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets, boolean isImporting) throws IOException {
         boolean editsValues = !added.get().isEmpty() || !removed.get().isEmpty();
-        boolean isTransaction = isImporting || editsValues || isPlaced() || targets.isSelector() || path.get().hasWildcard();
+        boolean isTransaction = isImporting
+                || editsValues
+                || isPlaced()
+                || targets.isSelector()
+                || path.get().hasWildcard();
         String target = targets.name();
         String selector = targets.selector().text();
         ModelNode at = ModelNode.root(() -> selector == null ? Schemas.of(api, target) : Schemas.ofFirst(api, selector))
@@ -137,8 +152,7 @@ final class ValueArguments extends Arguments {
         boolean merged = !replace.get() && (body.isObject() || hasObjects(body));
         if (isTransaction) {
             return WriteCommands.transaction(
-                    targets,
-                    placed(merged ? "update" : "replace").withValue(body));
+                    targets, placed(merged ? "update" : "replace").withValue(body));
         }
         return merged
                 ? Call.at(TargetsApi.UPDATE_DATA, target, path.get())

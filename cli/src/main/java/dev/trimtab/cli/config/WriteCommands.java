@@ -43,20 +43,28 @@ public final class WriteCommands {
         delete.describe("Deletes a value and everything below it.");
         var targets = delete.targets();
         var path = delete.argument("PATH", "such as /site[site-id=a]/slice[slice-id=b]", ConfigPath.class);
-        changes( delete, (_, isImporting) -> isImporting || targets.isSelector() || path.get().hasWildcard()
-                        ? transaction(
-                                targets,
-                                new OperationDto(
-                                        "delete", path.get().requireNotBlank().text()))
-                        : Call.at(
-                                TargetsApi.DELETE_DATA,
-                                targets.name(),
-                                path.get().requireNotBlank()));
+        changes(
+                delete,
+                (_, isImporting) ->
+                        isImporting || targets.isSelector() || path.get().hasWildcard()
+                                ? transaction(
+                                        targets,
+                                        new OperationDto(
+                                                "delete",
+                                                path.get().requireNotBlank().text()))
+                                : Call.at(
+                                        TargetsApi.DELETE_DATA,
+                                        targets.name(),
+                                        path.get().requireNotBlank()));
     }
 
     /** Some operations for the target, or for the selector. */
     static Call<?, ApiChangeDto> transaction(TargetsOption targets, OperationDto... operations) {
-        List<OperationDto> placed = Stream.of(operations).map(operation -> targets.isSelector()? operation.withSelector(targets.selector().text()): operation.withTarget(targets.name())).toList();
+        List<OperationDto> placed = Stream.of(operations)
+                .map(operation -> targets.isSelector()
+                        ? operation.withSelector(targets.selector().text())
+                        : operation.withTarget(targets.name()))
+                .toList();
         return Call.of(TransactionsApi.COMMIT_TRANSACTION)
                 .body(new TransactionRequestDto(placed))
                 .longerBy(PlannedChange.MANY_TARGETS);
@@ -71,21 +79,26 @@ public final class WriteCommands {
         ImportOption imports = command.options(new ImportOption());
         PlannedChange change = command.options(new PlannedChange(command.terminal()));
         RolloutOption rollout = command.options(new RolloutOption());
-        command.runs(api -> imports.offering(change, isImporting -> { boolean isInWaves = rollout.isGiven(change.options());
-            Call<?, ?> call = request.get(api, isImporting); boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
+        command.runs(api -> imports.offering(change, isImporting -> {
+            boolean isInWaves = rollout.isGiven(change.options());
+            Call<?, ?> call = request.get(api, isImporting);
+            boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
             if (isInWaves && !isTransaction) {
                 throw new WrongInputException("--rollout is for many targets; choose them with --selector");
             }
             ApiRequest sent = isImporting ? call.request().body(ImportOption.in(body(call.request()))) : call.request();
- if (isTransaction && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
+            if (isTransaction
+                    && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
                 return rollout.make(api, change, body(sent));
             }
             return isInWaves
                     ? RolloutOption.starter().change(api, body(sent), rollout.wanted(change.options(), change.output()))
-                    : change.send(api, sent); }));
+                    : change.send(api, sent);
+        }));
     }
 
-    private static ObjectNode body(ApiRequest request) { return (ObjectNode) Objects.requireNonNull(request.body());
+    private static ObjectNode body(ApiRequest request) {
+        return (ObjectNode) Objects.requireNonNull(request.body());
     }
 
     public static void diff(Declaration diff) {
@@ -113,7 +126,9 @@ public final class WriteCommands {
             pool.get().ifPresent(part -> wanted.put("pool", part));
             length.get().ifPresent(bits -> wanted.put("length", bits));
             List<OperationDto> operations = paths.get().stream()
-                    .map(path -> new OperationDto("allocate", path.text()).withTarget(target.get()).withValue(wanted))
+                    .map(path -> new OperationDto("allocate", path.text())
+                            .withTarget(target.get())
+                            .withValue(wanted))
                     .toList();
             return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(operations));
         });

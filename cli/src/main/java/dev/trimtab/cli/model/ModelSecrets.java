@@ -75,7 +75,9 @@ final class ModelSecrets {
         open.forEach(secretPaths::remove);
         String entry = ModelUpdate.entry(model);
         return Stream.of(
-                new OperationDto("update", entry).withTarget("system").withValue(Json.object().put("default-secrets", !declines)),
+                new OperationDto("update", entry)
+                        .withTarget("system")
+                        .withValue(Json.object().put("default-secrets", !declines)),
                 replace(entry + "/secret-path", secretPaths),
                 replace(entry + "/public-path", publicPaths));
     }

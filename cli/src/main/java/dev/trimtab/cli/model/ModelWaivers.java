@@ -27,7 +27,9 @@ final class ModelWaivers {
         var reason = waive.requiredOption("--reason TEXT", "why the rule is wrong");
         waive.changes(api -> {
             ModelDto model = ModelSecrets.added(api, name.get(), version.get()).getFirst();
-            return commit(new OperationDto("update", entry(model, rule.get())).withTarget("system").withValue(Json.object().put("reason", reason.get().strip())));
+            return commit(new OperationDto("update", entry(model, rule.get()))
+                    .withTarget("system")
+                    .withValue(Json.object().put("reason", reason.get().strip())));
         });
     }
 

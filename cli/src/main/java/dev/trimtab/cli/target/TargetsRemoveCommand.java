@@ -29,7 +29,9 @@ final class TargetsRemoveCommand {
                             .map(name -> Call.of(TargetsApi.GET_TARGET, name)
                                     .send(api)
                                     .name());
-            List<OperationDto> deletes = existing.map(name -> new OperationDto("delete", "/system/targets/target[name=" + name + "]").withTarget("system"))
+            List<OperationDto> deletes = existing.map(
+                            name -> new OperationDto("delete", "/system/targets/target[name=" + name + "]")
+                                    .withTarget("system"))
                     .toList();
             return change.make(api, new TransactionRequestDto(deletes).toJson());
         });

@@ -98,7 +98,9 @@ public final class ChangeText {
         for (ApiEditGroupDto group : groups) {
             lines.add(Line.of(
                     Kind.OTHER, "{}{}", heading(group), group.edit().serviceOr(false) ? ", through services" : ""));
-            if (group.edit().before() != null || group.edit().after() != null || group.edit().insert() != null) {
+            if (group.edit().before() != null
+                    || group.edit().after() != null
+                    || group.edit().insert() != null) {
                 lines.addAll(edits(List.of(group.edit())));
             } else { // each leaf-list has other values besides
                 group.removedOr(MissingNode.getInstance())
@@ -266,9 +268,14 @@ public final class ChangeText {
             } else if (edit.insert() != null) {
                 add(lines, Kind.REMOVED, "- " + edit.path(), edit.before());
                 String position = edit.point() == null ? "last" : "before " + edit.point();
-                lines.add(edit.after() == null
-                        ? Line.of(Kind.OTHER, "~ {} moves {}", edit.path(), edit.point() == null ? "to the end" : position)
-                        : Line.of(Kind.ADDED, "+ {} = {}, {}", edit.path(), edit.after(), position));
+                lines.add(
+                        edit.after() == null
+                                ? Line.of(
+                                        Kind.OTHER,
+                                        "~ {} moves {}",
+                                        edit.path(),
+                                        edit.point() == null ? "to the end" : position)
+                                : Line.of(Kind.ADDED, "+ {} = {}, {}", edit.path(), edit.after(), position));
             } else if (Objects.equals(edit.before(), edit.after())) { // of a secret neither value is shown
                 lines.add(Line.of(Kind.ADDED, "+ {} = {}, changed", edit.path(), edit.after()));
             } else {

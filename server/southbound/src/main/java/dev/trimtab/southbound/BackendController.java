@@ -398,7 +398,9 @@ public final class BackendController implements Controller {
 
     /** The configurations of which it may have something; none until it runs. */
     List<TargetSnapshot> sent() {
-        return Optional.ofNullable(session).map(running -> running.sent().snapshots()).orElse(List.of());
+        return Optional.ofNullable(session)
+                .map(running -> running.sent().snapshots())
+                .orElse(List.of());
     }
 
     /** The configuration that it has confirmed last; empty until it runs. */

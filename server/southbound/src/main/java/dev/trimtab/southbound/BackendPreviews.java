@@ -39,7 +39,12 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     }
 
     /** The same for a change that follows an import with these edits. */
-    public List<BackendPreview> of(Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo, List<Edit> imported) {
+    public List<BackendPreview> of(
+            Principal principal,
+            TargetId target,
+            Map<TargetId, TargetChange> changes,
+            boolean isUndo,
+            List<Edit> imported) {
         List<BackendPreview> all = compared(principal, target, changes, isUndo, imported);
         return Stream.concat(all.stream(), overHiddenSecrets(target, changes)).toList();
     }
@@ -66,7 +71,12 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     }
 
     private List<BackendPreview> compared(
-            Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo, List<Edit> imported) { TargetChange given = Objects.requireNonNull(changes.get(target));
+            Principal principal,
+            TargetId target,
+            Map<TargetId, TargetChange> changes,
+            boolean isUndo,
+            List<Edit> imported) {
+        TargetChange given = Objects.requireNonNull(changes.get(target));
         TargetChange change = isUndo && !given.lineage().isUndo() ? given.with(Lineage.UNDO) : given;
         if (!backends.drives(target)) {
             return connects(changes, target)
@@ -82,7 +92,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
             return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
         }
         TargetSnapshot present = Nodes.written(reader.view().snapshot(), imported);
- if (!reader.isWhole()) {
+        if (!reader.isWhole()) {
             return backends.of(target).stream()
                     .filter(one -> change.migrated().isEmpty()
                             && !one.hold().isOn()

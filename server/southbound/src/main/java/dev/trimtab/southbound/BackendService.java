@@ -10,14 +10,16 @@ public record BackendService(
         BackendPreviews previews,
         BackendDrift drift,
         BackendCorrections corrections,
-        BackendImports imports, PriorImports priorImports) {
+        BackendImports imports,
+        PriorImports priorImports) {
     public BackendService(Backends backends, ReadService reads, TransactionService transactions) {
         this(
                 new BackendResults(backends, reads, transactions),
                 new BackendPreviews(backends, reads),
                 new BackendDrift(backends, reads),
                 new BackendCorrections(backends, reads, transactions),
-                new BackendImports(backends, reads, transactions), new PriorImports(backends, reads, transactions));
+                new BackendImports(backends, reads, transactions),
+                new PriorImports(backends, reads, transactions));
     }
 
     public boolean drives(TargetId target) {

@@ -41,7 +41,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
      *
      * @param places the imported entries and leaf-lists
      */
-    public record Import(TargetId target, Revision revision, Lineage lineage, List<Path> places, List<Operation> operations) {}
+    public record Import(
+            TargetId target, Revision revision, Lineage lineage, List<Path> places, List<Operation> operations) {}
 
     /**
      * The imports that some operations need. Adding, removing and moving always import what they refer to.
@@ -72,13 +73,14 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
     }
 
     /** Whether an operation is about some values or entries among those that a list has. */
- public static boolean isRelative(Operation operation) {
+    public static boolean isRelative(Operation operation) {
         return operation instanceof Operation.Values || operation instanceof Operation.Move;
     }
 
     private Stream<List<Operation>> byTarget(Stream<Operation> operations) {
         return operations
-                .filter(one -> !(one instanceof Operation.Require) && !one.path().hasWildcard())
+                .filter(one ->
+                        !(one instanceof Operation.Require) && !one.path().hasWildcard())
                 .collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream();
@@ -87,10 +89,14 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
     private Optional<Import> of(Principal principal, List<Operation> operations) {
         TargetId target = operations.getFirst().target();
         BackendController device = backends.of(target).stream()
-                .filter(one -> one.isDevice() && !one.connection().isObserved() && !ManagementPolicy.of(one.connection()).writesUnread())
+                .filter(one -> one.isDevice()
+                        && !one.connection().isObserved()
+                        && !ManagementPolicy.of(one.connection()).writesUnread())
                 .findFirst()
                 .orElse(null);
-        VisibleTarget reader = device == null ? null : reads.find(principal, Action.READ, target).orElse(null);
+        VisibleTarget reader = device == null
+                ? null
+                : reads.find(principal, Action.READ, target).orElse(null);
         if (device == null || reader == null) {
             return Optional.empty();
         }
@@ -112,8 +118,10 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
             if (operations.stream().allMatch(one -> one instanceof Operation.Values values && !values.isRemoval())) {
                 return Optional.empty(); // delivery merges the added values when the device answers
             }
-            throw new Failure.FailedPrecondition("nothing is changed, because the change depends on what the device of target "
-                            + target + " has, and that cannot be read: " + e.failure().message())
+            throw new Failure.FailedPrecondition(
+                            "nothing is changed, because the change depends on what the device of target " + target
+                                    + " has, and that cannot be read: "
+                                    + e.failure().message())
                     .asException();
         }
         // What was deleted here and has not left the device yet is no colleague's.
@@ -129,7 +137,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
 
     private DeviceConfiguration read(BackendController device, TargetSnapshot present) {
         if (device.hold().isOn()) {
-            throw new Failure.FailedPrecondition("it is held; see 'trimtab targets " + present.target() + "'").asException();
+            throw new Failure.FailedPrecondition("it is held; see 'trimtab targets " + present.target() + "'")
+                    .asException();
         }
         return device.discover(present).beside(new ClaimIndex(transactions).of(present), present);
     }

@@ -341,7 +341,9 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) { return controllers.of(present.target()).stream().flatMap(backend -> backend.previews(change, present).stream())
+    public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+        return controllers.of(present.target()).stream()
+                .flatMap(backend -> backend.previews(change, present).stream())
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.diff.LeafListValues;
-import java.util.stream.Stream;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Multimap;
 import dev.trimtab.core.authz.RulePattern;
@@ -17,12 +15,14 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
@@ -99,19 +99,26 @@ final class WrittenPlaces {
             return difference.before() == null && difference.path().contains(at.path()) && !edit.isRemoval();
         }
         String shown = difference.before();
-        Set<String> has = shown == null ? Set.of() : LeafListValues.texts(at.schema(), TreeEdits.decode(present.model(), at, shown)).collect(Collectors.toSet());
-        return Stream.ofNullable(ValueReader.readAnnotated(present.model(), at, edit.value()).node())
+        Set<String> has = shown == null
+                ? Set.of()
+                : LeafListValues.texts(at.schema(), TreeEdits.decode(present.model(), at, shown))
+                        .collect(Collectors.toSet());
+        return Stream.ofNullable(ValueReader.readAnnotated(present.model(), at, edit.value())
+                        .node())
                 .flatMap(node -> LeafListValues.texts(at.schema(), node))
                 .anyMatch(value -> has.contains(value) == edit.isRemoval());
     }
 
     /** Whether something is written at or below a node. */
     boolean contains(Path node) {
-        return !Nodes.isWithin(node, sent) && (isWritten(node) || values.keySet().stream().anyMatch(node::contains));
+        return !Nodes.isWithin(node, sent)
+                && (isWritten(node) || values.keySet().stream().anyMatch(node::contains));
     }
 
     private boolean isWritten(Path node) {
-        return !Nodes.at(merged, node).isEmpty() || isInWholeNode(node) || whole.stream().anyMatch(node::contains);
+        return !Nodes.at(merged, node).isEmpty()
+                || isInWholeNode(node)
+                || whole.stream().anyMatch(node::contains);
     }
 
     private boolean isInWholeNode(Path path) {

@@ -1,6 +1,5 @@
 package dev.trimtab.bench;
 
-import java.util.function.ToDoubleFunction;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -142,18 +142,30 @@ final class FleetBench {
             fill(fleet, server, false, List.of());
             ToDoubleFunction<String> seconds = members -> {
                 long start = System.nanoTime();
-                rest.apply("POST", "/api/v1/transactions", "{\"operations\":[{\"selector\":\"fleet\"," + members + "}]}");
+                rest.apply(
+                        "POST", "/api/v1/transactions", "{\"operations\":[{\"selector\":\"fleet\"," + members + "}]}");
                 return secondsSince(start);
             };
             double[] adds = new double[ROUNDS + 1];
             double[] leaves = new double[ROUNDS + 1];
             for (int round = 0; round <= ROUNDS; round++) {
-                adds[round] = seconds.applyAsDouble("\"operation\":\"add\",\"path\":\"/y[a=0]/vlan\",\"value\":" + (10 + round));
-                leaves[round] = seconds.applyAsDouble("\"operation\":\"update\",\"path\":\"/y[a=0]/b\",\"value\":\"round " + round + '"');
+                adds[round] = seconds.applyAsDouble(
+                        "\"operation\":\"add\",\"path\":\"/y[a=0]/vlan\",\"value\":" + (10 + round));
+                leaves[round] = seconds.applyAsDouble(
+                        "\"operation\":\"update\",\"path\":\"/y[a=0]/b\",\"value\":\"round " + round + '"');
             }
             double add = Arrays.stream(adds).skip(1).sorted().toArray()[ROUNDS / 2];
             double ratio = add / Arrays.stream(leaves).skip(1).sorted().toArray()[ROUNDS / 2];
-            return new Row(prefix(fleet.size()) + "vlan.add", fleet.size() + " devices", add, "s", null, "one leaf", ratio, "at most 1.3", ratio <= 1.3);
+            return new Row(
+                    prefix(fleet.size()) + "vlan.add",
+                    fleet.size() + " devices",
+                    add,
+                    "s",
+                    null,
+                    "one leaf",
+                    ratio,
+                    "at most 1.3",
+                    ratio <= 1.3);
         }
     }
 

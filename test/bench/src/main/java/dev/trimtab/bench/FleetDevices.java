@@ -48,8 +48,9 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
 
     private final Map<String, Map<Integer, String>> devices = new ConcurrentHashMap<>();
     /** The leaf-list of each device's first entry, as JSON. */
- private final Map<String, String> vlans = new ConcurrentHashMap<>();
- private final AtomicLong connections = new AtomicLong();
+    private final Map<String, String> vlans = new ConcurrentHashMap<>();
+
+    private final AtomicLong connections = new AtomicLong();
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
 
@@ -101,7 +102,9 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         for (Update update : request.getUpdateList()) {
             Path path = GnmiPaths.decode(request.getPrefix(), update.getPath());
             JsonNode value = json(update);
-            if (isVlans(path)) { vlans.put(request.getPrefix().getTarget(), value.toString()); } else if (path.elements().size() == 2) {
+            if (isVlans(path)) {
+                vlans.put(request.getPrefix().getTarget(), value.toString());
+            } else if (path.elements().size() == 2) {
                 entries.put(key(path), value.asText());
             } else {
                 value.findParents("a")
@@ -118,7 +121,7 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     public void get(GetRequest request, StreamObserver<GetResponse> answer) {
         Map<Integer, String> entries = entries(request.getPrefix().getTarget());
         String trunk = vlans.getOrDefault(request.getPrefix().getTarget(), "[]");
- var response = GetResponse.newBuilder();
+        var response = GetResponse.newBuilder();
         for (var asked : request.getPathList()) {
             Path path = GnmiPaths.decode(request.getPrefix(), asked);
             String json = switch (path.elements().size()) {
@@ -126,7 +129,8 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                     entries.entrySet().stream()
                             .map(entry -> entry(entry.getKey(), entry.getValue(), trunk))
                             .collect(Collectors.joining(",", "{\"flat:y\":[", "]}"));
-                case 1 -> entry(key(path), entries.getOrDefault(key(path), ""), trunk); default -> isVlans(path) ? trunk : '"' + entries.getOrDefault(key(path), "") + '"';
+                case 1 -> entry(key(path), entries.getOrDefault(key(path), ""), trunk);
+                default -> isVlans(path) ? trunk : '"' + entries.getOrDefault(key(path), "") + '"';
             };
             response.addNotificationBuilder()
                     .addUpdateBuilder()
@@ -191,7 +195,8 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     }
 
     private static String entry(int key, String value, String vlans) {
-        return "{\"a\":" + key + ",\"b\":\"" + value + (key == 0 && !vlans.equals("[]") ? "\",\"vlan\":" + vlans + "}" : "\"}");
+        return "{\"a\":" + key + ",\"b\":\"" + value
+                + (key == 0 && !vlans.equals("[]") ? "\",\"vlan\":" + vlans + "}" : "\"}");
     }
 
     private static boolean isVlans(Path path) {

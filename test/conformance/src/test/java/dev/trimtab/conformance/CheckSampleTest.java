@@ -143,9 +143,17 @@ class CheckSampleTest {
                     {"operations": [{"operation": "replace", "target": "box", "path": "/", "value": %s}]}""".formatted(expected.scene().configuration().json()),
                         expected,
                         description);
-            case VALUE -> commit("/api/v1/transactions", """
-                        {"operations": [{"operation": "%s", "target": "box", "path": "/box/search", "value": "%s"}]}""".formatted(expected.step().argument().startsWith("-") ? "remove" : "add", expected.step().argument().replaceAll(".*=|]", "")), expected, description);
- case UNDO -> commit(
+            case VALUE ->
+                commit(
+                        "/api/v1/transactions",
+                        """
+                        {"operations": [{"operation": "%s", "target": "box", "path": "/box/search", "value": "%s"}]}""".formatted(
+                                        expected.step().argument().startsWith("-") ? "remove" : "add",
+                                        expected.step().argument().replaceAll(".*=|]", "")),
+                        expected,
+                        description);
+            case UNDO ->
+                commit(
                         "/api/v1/transactions/"
                                 + transactions.get(
                                         Integer.parseInt(expected.step().argument()) - 1) + "/rollback",

@@ -117,12 +117,16 @@ class LemmingTest {
             {"operations": [{"operation": "%s", "target": "leaf", "path": "%s/trunk-vlans", "value": %d}]}""";
 
         JsonNode added = send("POST", "/api/v1/transactions", edit.formatted("add", vlan, 1030));
-        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1020", "1030"));
+        await().atMost(SETTLED)
+                .untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1020", "1030"));
         device.configure(vlan + "/trunk-vlans", "[1010, 1020, 1030, 1040]");
         send("POST", "/api/v1/transactions", edit.formatted("remove", vlan, 1020));
         send("POST", "/api/v1/transactions/" + added.path("transaction") + "/rollback", "");
 
-        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1040").doesNotContain("1020", "1030"));
+        await().atMost(SETTLED)
+                .untilAsserted(() -> assertThat(device.configuration(vlan))
+                        .contains("1010", "1040")
+                        .doesNotContain("1020", "1030"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.server.ServerProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.device.SimulatedDevice;
+import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,22 +58,30 @@ class SmallEditsTest {
              "trimtab-switching:users": {"user": [{"name": "noc", "role": "admin"}, {"name": "guest", "role": "reader"}]}}""");
         send("POST", "/api/v1/targets", """
             {"name": "%s", "model": "switch", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(target, device.port()));
-        await().until(() -> send("GET", "/api/v1/targets/" + target, "").at("/state/sync").asText().equals("in-sync"));
+        await().until(() -> send("GET", "/api/v1/targets/" + target, "")
+                .at("/state/sync")
+                .asText()
+                .equals("in-sync"));
     }
 
     @Test
     void otherValuesStayThroughAnAddACorrectionAndAnUndo() throws IOException {
         JsonNode preview = send("POST", TRANSACTIONS + "?dry-run=true", body("add", VLANS, "'value': 30"));
         assertThat(preview.at("/targets/0/edits/0/after").toString()).contains("10", "20", "30");
-        assertThat(preview.at("/warnings/0").asText()).startsWith("/interfaces/interface[name=eth1] of " + target + " is imported first");
-        assertThat(send("GET", "/api/v1/targets/" + target + "/data?content=config", "").toString()).doesNotContain("eth1");
+        assertThat(preview.at("/warnings/0").asText())
+                .startsWith("/interfaces/interface[name=eth1] of " + target + " is imported first");
+        assertThat(send("GET", "/api/v1/targets/" + target + "/data?content=config", "")
+                        .toString())
+                .doesNotContain("eth1");
 
         JsonNode added = change("add", VLANS, "'value': 30");
         assertThat(vlans()).containsExactly(10, 20, 30);
-        assertThat(change("add", VLANS, "'value': [30]").path("changed").asBoolean()).isFalse();
+        assertThat(change("add", VLANS, "'value': [30]").path("changed").asBoolean())
+                .isFalse();
 
         device.configure(target, VLANS, "[10, 20, 30, 40]");
-        assertThat(send("GET", "/api/v1/targets/" + target + "/drift", "").path("edits")).isEmpty();
+        assertThat(send("GET", "/api/v1/targets/" + target + "/drift", "").path("edits"))
+                .isEmpty();
         int sets = device.sets();
         send("POST", "/api/v1/targets/" + target + "/drift/correct", "");
         await().until(() -> device.sets() > sets);
@@ -91,7 +99,8 @@ class SmallEditsTest {
 
         JsonNode removed = change("remove", VLANS, "'value': 40");
         assertThat(vlans()).containsExactly(10, 20, 30, 41);
-        assertThat(change("remove", VLANS, "'value': 40").path("changed").asBoolean()).isFalse();
+        assertThat(change("remove", VLANS, "'value': 40").path("changed").asBoolean())
+                .isFalse();
 
         undo(removed);
         assertThat(vlans()).containsExactly(10, 20, 30, 40, 41);
@@ -119,13 +128,21 @@ class SmallEditsTest {
 
     @Test
     void ruleIsInsertedAndMovedAmongThoseOfTheDevice() throws IOException {
-        String insert = body("update", "/acl/rule[name=dns]", "'value': {'action': 'permit'}, 'insert': 'before', 'point': 'deny-all'");
-        assertThat(send("POST", TRANSACTIONS + "?dry-run=true", insert).at("/targets/0/edits/0/entries").toString().replace('"', '\''))
-                .isEqualTo("[{'path':'/acl/rule[name=dns]','after':{'name':'dns','action':'permit'},'insert':'before','point':'deny-all'}]");
+        String insert = body(
+                "update",
+                "/acl/rule[name=dns]",
+                "'value': {'action': 'permit'}, 'insert': 'before', 'point': 'deny-all'");
+        assertThat(send("POST", TRANSACTIONS + "?dry-run=true", insert)
+                        .at("/targets/0/edits/0/entries")
+                        .toString()
+                        .replace('"', '\''))
+                .isEqualTo(
+                        "[{'path':'/acl/rule[name=dns]','after':{'name':'dns','action':'permit'},'insert':'before','point':'deny-all'}]");
 
         JsonNode inserted = send("POST", TRANSACTIONS, insert);
         assertThat(names("rule")).containsExactly("ssh", "dns", "deny-all");
-        assertThat(send("POST", TRANSACTIONS, insert).path("changed").asBoolean()).isFalse();
+        assertThat(send("POST", TRANSACTIONS, insert).path("changed").asBoolean())
+                .isFalse();
 
         JsonNode moved = change("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': '/acl/rule[name=dns]'");
         assertThat(names("rule")).containsExactly("dns", "ssh", "deny-all");
@@ -137,7 +154,8 @@ class SmallEditsTest {
 
     @Test
     void refusalOffersToImportAnEntryOfTheDevice() throws IOException {
-        Clients.Answer refused = clients.rest("POST", TRANSACTIONS, body("update", "/acl/rule[name=ssh]/port", "'value': 22"), "");
+        Clients.Answer refused =
+                clients.rest("POST", TRANSACTIONS, body("update", "/acl/rule[name=ssh]/port", "'value': 22"), "");
         assertThat(refused.body().at("/importable/0/path").asText()).isEqualTo("/acl/rule[name=ssh]");
         assertThat(refused.body().toString()).contains("--import").doesNotContain("waive");
 
@@ -150,8 +168,10 @@ class SmallEditsTest {
     @Test
     void accountOfSomebodyElseIsDeletedOnlyWithAnImport() throws IOException {
         String guest = "/users/user[name=guest]";
-        assertThat(change("delete", guest, "'import': false").at("/warnings/0").asText()).contains("--import");
-        Clients.Answer missing = clients.rest("DELETE", "/api/v1/targets/" + target + "/data?path=/users/user%5Bname=guest%5D", "", "");
+        assertThat(change("delete", guest, "'import': false").at("/warnings/0").asText())
+                .contains("--import");
+        Clients.Answer missing =
+                clients.rest("DELETE", "/api/v1/targets/" + target + "/data?path=/users/user%5Bname=guest%5D", "", "");
         assertThat(missing.status()).isEqualTo(404);
         assertThat(missing.body().path("importable")).hasSize(1);
 
@@ -164,8 +184,12 @@ class SmallEditsTest {
 
     @Test
     void changeSetImportsOnlyWhenItIsAskedTo() throws IOException {
-        String set = "/api/v1/change-sets/" + send("POST", "/api/v1/change-sets", "{}").path("id").asText();
-        assertThat(clients.rest("POST", set + "/operations", body("add", VLANS, "'value': 30"), "").body().path("importable")).hasSize(1);
+        String set = "/api/v1/change-sets/"
+                + send("POST", "/api/v1/change-sets", "{}").path("id").asText();
+        assertThat(clients.rest("POST", set + "/operations", body("add", VLANS, "'value': 30"), "")
+                        .body()
+                        .path("importable"))
+                .hasSize(1);
 
         send("POST", set + "/operations", body("add", VLANS, "'value': 30, 'import': true"));
         send("POST", set + "/operations", body("remove", VLANS, "'value': 10"));
@@ -180,16 +204,23 @@ class SmallEditsTest {
     @Test
     void wrongEditsAreRefusedBeforeAnythingIsImported() {
         assertThat(refusal("add", VLANS, "'value': 5000")).contains("4094");
-        assertThat(refusal("add", "/interfaces/interface[name=eth1]/mtu", "'value': 9000")).contains("is no leaf-list");
+        assertThat(refusal("add", "/interfaces/interface[name=eth1]/mtu", "'value': 9000"))
+                .contains("is no leaf-list");
         assertThat(refusal("add", VLANS, "'value': 30, 'insert': 'first'")).contains("are for an entry of a list");
         assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'before'")).contains("needs a 'point'");
-        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'top'")).contains("not first, last, before or after");
-        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': 'typo'")).contains("/acl/rule[name=typo] does not exist");
-        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': 'ssh'")).contains("its own point");
-        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': '/users/user[name=noc]'")).contains("in the list of");
-        assertThat(refusal("move", "/users/user[name=noc]", "'insert': 'first'")).contains("ordered by the system");
+        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'top'"))
+                .contains("not first, last, before or after");
+        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': 'typo'"))
+                .contains("/acl/rule[name=typo] does not exist");
+        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': 'ssh'"))
+                .contains("its own point");
+        assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'after', 'point': '/users/user[name=noc]'"))
+                .contains("in the list of");
+        assertThat(refusal("move", "/users/user[name=noc]", "'insert': 'first'"))
+                .contains("ordered by the system");
 
-        assertThat(send("GET", TRANSACTIONS + "?target=" + target, "").path("transactions")).isEmpty();
+        assertThat(send("GET", TRANSACTIONS + "?target=" + target, "").path("transactions"))
+                .isEmpty();
     }
 
     @Test
@@ -209,7 +240,9 @@ class SmallEditsTest {
     }
 
     private String body(String operation, String path, String members) {
-        return "{'operations': [{'operation': '%s', 'target': '%s', 'path': '%s', %s}]}".formatted(operation, target, path, members).replace('\'', '"');
+        return "{'operations': [{'operation': '%s', 'target': '%s', 'path': '%s', %s}]}"
+                .formatted(operation, target, path, members)
+                .replace('\'', '"');
     }
 
     private JsonNode change(String operation, String path, String members) {
@@ -231,7 +264,12 @@ class SmallEditsTest {
     }
 
     private List<Integer> vlans() throws IOException {
-        return onDevice().findPath("trimtab-switching:vlans").valueStream().map(JsonNode::asInt).sorted().toList();
+        return onDevice()
+                .findPath("trimtab-switching:vlans")
+                .valueStream()
+                .map(JsonNode::asInt)
+                .sorted()
+                .toList();
     }
 
     private List<String> names(String list) throws IOException {

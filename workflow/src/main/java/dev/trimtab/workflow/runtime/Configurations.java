@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
@@ -15,7 +16,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.workflow.Effect;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,8 +93,9 @@ public final class Configurations {
             case "create" -> new Operation.Create(target, path, value);
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
- case "add", "remove" -> new Operation.Values(target, path, value, write.operation().equals("remove"));
- case "move" -> new Operation.Move(target, path, ListPosition.parse(String.valueOf(write.value())));
+            case "add", "remove" ->
+                new Operation.Values(target, path, value, write.operation().equals("remove"));
+            case "move" -> new Operation.Move(target, path, ListPosition.parse(String.valueOf(write.value())));
             case "allocate" -> new Operation.Allocate(target, path, allocation(path, write.value()));
             default -> new Operation.Delete(target, path);
         };

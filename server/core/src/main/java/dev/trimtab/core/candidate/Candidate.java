@@ -70,9 +70,20 @@ public record Candidate(
             Optional<Migrated> migrated,
             long heapBytes,
             long growth,
-            Optional<Rendered> rendered, Set<Path> merged) { Part with(Rendered output) {
+            Optional<Rendered> rendered,
+            Set<Path> merged) {
+        Part with(Rendered output) {
             return new Part(
-                    baseSnapshot, modification, tip, indexes, edits, migrated, heapBytes, growth, Optional.of(output), merged);
+                    baseSnapshot,
+                    modification,
+                    tip,
+                    indexes,
+                    edits,
+                    migrated,
+                    heapBytes,
+                    growth,
+                    Optional.of(output),
+                    merged);
         }
 
         /** Its edits without the renderer's output. */
@@ -106,7 +117,8 @@ public record Candidate(
                     migrated,
                     rendered.map(Rendered::requested),
                     rendered.map(Rendered::sharesBefore).orElse(Map.of()),
-                    rendered.map(Rendered::ownedLists).orElse(Map.of()), Lineage.NONE.merging(merged));
+                    rendered.map(Rendered::ownedLists).orElse(Map.of()),
+                    Lineage.NONE.merging(merged));
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */

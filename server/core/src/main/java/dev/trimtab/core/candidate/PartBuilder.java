@@ -43,7 +43,9 @@ final class PartBuilder {
                 draft.baseSnapshot(),
                 change.modification(),
                 change.tip(),
-                change.verdict().indexes(), draft::edits, ValueEdits.merged(draft.steps()));
+                change.verdict().indexes(),
+                draft::edits,
+                ValueEdits.merged(draft.steps()));
     }
 
     /** The part of a removed target. An empty tree is not validated. */
@@ -59,7 +61,8 @@ final class PartBuilder {
                     modification,
                     tip,
                     ConstraintIndexes.UNKNOWN,
-                    () -> TreeEdits.edits(tree.served().model(), tip), Set.of());
+                    () -> TreeEdits.edits(tree.served().model(), tip),
+                    Set.of());
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
         }
@@ -70,7 +73,8 @@ final class PartBuilder {
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,
-            Supplier<List<Edit>> edits, Set<Path> merged) {
+            Supplier<List<Edit>> edits,
+            Set<Path> merged) {
         WorkingTree tree = baseSnapshot.tree();
         long growth = TreeSize.growth(tip);
         reserveForRemoved(Math.max(0, -growth));
@@ -82,7 +86,9 @@ final class PartBuilder {
                 edits.get(),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
                 pending.command().dryRun() ? 0 : TreeFootprint.heapBytes(tip),
-                growth, Optional.empty(), merged);
+                growth,
+                Optional.empty(),
+                merged);
     }
 
     /** A short request can delete much, and the transaction holds all of that as text. */

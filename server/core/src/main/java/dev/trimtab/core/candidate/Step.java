@@ -34,7 +34,7 @@ public sealed interface Step {
             case Check check -> check.at().path();
             case Allocate allocate -> allocate.at().path();
             case Write write -> write.at().path();
- case Move move -> move.at().path();
+            case Move move -> move.at().path();
         };
     }
 
@@ -71,7 +71,8 @@ public sealed interface Step {
     }
 
     /** An entry that gets another position, and the entry that the position refers to. */
-    record Move(Operation.Move operation, Instance at, @Nullable Instance point) implements Step {}
+    record Move(
+            Operation.Move operation, Instance at, @Nullable Instance point) implements Step {}
 
     /** A leaf whose value {@link Allocations} chooses. */
     record Allocate(Operation.Allocate operation, Instance at) implements Step {}
@@ -131,12 +132,17 @@ public sealed interface Step {
             case Operation.Values values -> {
                 Instance at = PathResolver.resolve(model, path, violations);
                 ValueEdits.requireLeafList(values, at);
- yield write(operation, at, model, root, values.value(), violations);
+                yield write(operation, at, model, root, values.value(), violations);
             }
             case Operation.Move move -> {
                 Instance at = PathResolver.resolve(model, path, violations);
                 Path point = move.position().pointBeside(model, at);
-                yield new Move(move, at, point == null ? null : PathResolver.resolve(model, CanonicalPaths.of(model, point, root), violations));
+                yield new Move(
+                        move,
+                        at,
+                        point == null
+                                ? null
+                                : PathResolver.resolve(model, CanonicalPaths.of(model, point, root), violations));
             }
             case Operation.Require require -> new Check(require, PathResolver.resolve(model, path, violations));
             case Operation.Allocate allocate -> new Allocate(allocate, PathResolver.resolve(model, path, violations));

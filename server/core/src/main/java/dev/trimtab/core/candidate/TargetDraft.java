@@ -186,7 +186,7 @@ public final class TargetDraft {
         switch (step) {
             case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);
- case Step.Move move -> move.operation().position().move(draft, move.at(), move.point());
+            case Step.Move move -> move.operation().position().move(draft, move.at(), move.point());
             case Step.Allocate allocate -> TreeEdits.createParents(draft, model, allocate.at());
             case Step.Write write -> {
                 KeptSecrets kept = KeptSecrets.of(draft, write.at(), write.node());
@@ -211,7 +211,7 @@ public final class TargetDraft {
                 TreeEdits.put(draft, model, step.at(), step.node());
             }
             case Operation.Values values -> ValueEdits.execute(values, step, model, draft);
- case Operation.Delete _, Operation.Require _, Operation.Move _ ->
+            case Operation.Delete _, Operation.Require _, Operation.Move _ ->
                 throw new IllegalStateException(step.operation() + " writes nothing");
         }
     }

@@ -28,7 +28,6 @@ final class ValueEdits {
                                     + (operation.isRemoval() ? "delete" : "set") + " it instead")
                     .asException();
         }
-        
     }
 
     /** Where defaults are in use, they are the other values. */
@@ -36,10 +35,15 @@ final class ValueEdits {
         SchemaNode schema = step.at().schema();
         Function<Object, String> text = value -> LeafLists.text(schema, value);
         List<Object> named = LeafLists.values(schema, step.node());
-        List<Object> present = LeafLists.values(schema, draft.read(step.at().id()).orElse(null));
+        List<Object> present =
+                LeafLists.values(schema, draft.read(step.at().id()).orElse(null));
         List<Object> next = operation.isRemoval()
                 ? LeafLists.merged(present, named, List.of(), text)
-                : LeafLists.merged(present, present, Stream.concat(present.stream(), named.stream()).toList(), text);
+                : LeafLists.merged(
+                        present,
+                        present,
+                        Stream.concat(present.stream(), named.stream()).toList(),
+                        text);
         if (next.size() == present.size()) {
             return;
         }
@@ -53,11 +57,15 @@ final class ValueEdits {
 
     /** The leaf-lists in which some steps only add and remove values. */
     static Set<Path> merged(List<Step> steps) {
-        List<Step> values = steps.stream().filter(step -> step.operation() instanceof Operation.Values).toList();
+        List<Step> values = steps.stream()
+                .filter(step -> step.operation() instanceof Operation.Values)
+                .toList();
         if (values.isEmpty()) {
             return Set.of();
         }
-        List<Step> others = steps.stream().filter(step -> !(step.operation() instanceof Operation.Values)).toList();
+        List<Step> others = steps.stream()
+                .filter(step -> !(step.operation() instanceof Operation.Values))
+                .toList();
         Payload written = Payload.of(others);
         List<RulePattern> replaced = others.stream()
                 .filter(step -> step instanceof Step.Remove || step.operation() instanceof Operation.Replace)
@@ -65,7 +73,8 @@ final class ValueEdits {
                 .toList();
         return values.stream()
                 .map(step -> ((Step.Write) step).at())
-                .filter(list -> !written.names(list.id()) && replaced.stream().noneMatch(above -> above.covers(list.path())))
+                .filter(list ->
+                        !written.names(list.id()) && replaced.stream().noneMatch(above -> above.covers(list.path())))
                 .map(Instance::path)
                 .collect(Collectors.toUnmodifiableSet());
     }

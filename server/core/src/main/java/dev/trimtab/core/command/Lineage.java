@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
  */
 public record Lineage(
-        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed, boolean keepsDrift, Set<Path> merged) {
+        boolean isUndo,
+        Revision undone,
+        @Nullable String importedFrom,
+        boolean isTimed,
+        boolean keepsDrift,
+        Set<Path> merged) {
     public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, Set.of());
     public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, Set.of());
 
@@ -69,7 +74,12 @@ public record Lineage(
                         + (importedFrom == null ? "" : " import=" + importedFrom)
                         + (isTimed ? " timed=true" : "")
                         + (keepsDrift ? " keeps-drift=true" : "")
- + (merged.isEmpty() ? "" : merged.stream().map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)).sorted().collect(Collectors.joining(",", " merged=", ""))))
+                        + (merged.isEmpty()
+                                ? ""
+                                : merged.stream()
+                                        .map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8))
+                                        .sorted()
+                                        .collect(Collectors.joining(",", " merged=", ""))))
                 .strip();
     }
 
@@ -82,6 +92,10 @@ public record Lineage(
                 words.get("import"),
                 words.containsKey("timed"),
                 words.containsKey("keeps-drift"),
- Splitter.on(',').omitEmptyStrings().splitToStream(words.getOrDefault("merged", "")).map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8))).collect(Collectors.toUnmodifiableSet()));
+                Splitter.on(',')
+                        .omitEmptyStrings()
+                        .splitToStream(words.getOrDefault("merged", ""))
+                        .map(path -> Path.parse(URLDecoder.decode(path, StandardCharsets.UTF_8)))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 }

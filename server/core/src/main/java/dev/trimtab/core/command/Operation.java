@@ -8,7 +8,6 @@ import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.engine.tree.ListPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +67,9 @@ public sealed interface Operation {
         public Values {
             if (value instanceof Value.Json(byte[] text, boolean strict)) {
                 String json = new String(text, StandardCharsets.UTF_8).strip();
-                value = json.startsWith("[") ? value : new Value.Json(("[" + json + "]").getBytes(StandardCharsets.UTF_8), strict);
+                value = json.startsWith("[")
+                        ? value
+                        : new Value.Json(("[" + json + "]").getBytes(StandardCharsets.UTF_8), strict);
             }
         }
 

@@ -77,8 +77,8 @@ record CommandAudit(Audit audit, Targets targets) {
             case Operation.Update _ -> "update";
             case Operation.Allocate _ -> "allocate";
             case Operation.Create _ -> "create";
- case Operation.Values values -> values.verb();
- case Operation.Move _ -> "move";
+            case Operation.Values values -> values.verb();
+            case Operation.Move _ -> "move";
             case Operation.Require _ -> "require";
         };
         return verb + " " + operation.target() + " "

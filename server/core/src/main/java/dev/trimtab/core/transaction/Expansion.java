@@ -88,7 +88,7 @@ public final class Expansion {
         List<Operation> all = new ArrayList<>();
         // A port without a list of VLANs is no trunk, or allows all of them.
         Path pattern = operation instanceof Operation.Values ? operation.path() : new Path(elements.subList(0, depth));
- for (Path match : entries(operation.target(), pattern)) {
+        for (Path match : entries(operation.target(), pattern)) {
             Path entry = new Path(match.elements().subList(0, depth));
             charge(operation);
             Path path = entry;

@@ -260,7 +260,9 @@ final class Rollback {
     }
 
     private void collect(Edit edit, TargetChange change, TargetSnapshot present, List<Edit> edits) {
-        if (change.lineage().importedFrom() == null && change.lineage().merged().contains(edit.path()) && !isStillAsLeft(edit, present)) {
+        if (change.lineage().importedFrom() == null
+                && change.lineage().merged().contains(edit.path())
+                && !isStillAsLeft(edit, present)) {
             valuesOf(edit, present).ifPresent(edits::add);
             return;
         }
@@ -280,7 +282,8 @@ final class Rollback {
     private static Optional<Edit> valuesOf(Edit edit, TargetSnapshot present) {
         Instance at = PathResolver.resolve(present.model(), edit.path());
         SchemaNode schema = at.schema();
-        Function<@Nullable String, List<Object>> values = json -> LeafLists.values(schema, json == null ? null : TreeEdits.decode(present.model(), at, json));
+        Function<@Nullable String, List<Object>> values =
+                json -> LeafLists.values(schema, json == null ? null : TreeEdits.decode(present.model(), at, json));
         NormalizedNode now = present.read(at.id()).orElse(null);
         List<Object> result = LeafLists.merged(
                 LeafLists.values(schema, now),
@@ -290,11 +293,13 @@ final class Rollback {
         boolean isEntryGone = now == null
                 && Stream.iterate(edit.path().parent(), path -> !path.isRoot(), Path::parent)
                         .map(path -> PathResolver.resolve(present.model(), path))
-                        .anyMatch(above -> (above.isEntry() || above.schema().presence()) && present.read(above.id()).isEmpty());
+                        .anyMatch(above -> (above.isEntry() || above.schema().presence())
+                                && present.read(above.id()).isEmpty());
         if (isEntryGone) {
             return Optional.empty();
         }
-        return TreeEdits.edits(at, result.isEmpty() ? null : LeafLists.node(schema, result), now).stream().findFirst();
+        return TreeEdits.edits(at, result.isEmpty() ? null : LeafLists.node(schema, result), now).stream()
+                .findFirst();
     }
 
     /** A container without presence only groups its children, so what later transactions have put beside them is no conflict. Empty for other nodes. */

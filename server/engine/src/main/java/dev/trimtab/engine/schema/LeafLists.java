@@ -91,6 +91,7 @@ public final class LeafLists {
                 added.add(value);
             }
         }
-        return Stream.concat(kept.values().stream().flatMap(List::stream), added.stream()).toList();
+        return Stream.concat(kept.values().stream().flatMap(List::stream), added.stream())
+                .toList();
     }
 }

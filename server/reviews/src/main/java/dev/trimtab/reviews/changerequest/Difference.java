@@ -76,7 +76,8 @@ public record Difference(
                         change.edits().stream(),
                         part.rendered().stream().flatMap(rendered -> rendered.deferred().stream()))
                 .toList();
-        return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested()).with(change.lineage());
+        return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested())
+                .with(change.lineage());
     }
 
     /** The same for a proposal, whose deletes are guesses too: an answer that nothing changes would tell what is absent. */
@@ -195,7 +196,8 @@ public record Difference(
                         keys.put(edit, (edit instanceof Edit.Put ? "put " : "delete ") + sortKey(edit.path(), model)));
         List<Edit> edits =
                 change.edits().stream().sorted(Comparator.comparing(keys::get)).toList();
-        return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested()).with(change.lineage());
+        return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested())
+                .with(change.lineage());
     }
 
     private static String sortKey(Path path, LoadedModel model) {

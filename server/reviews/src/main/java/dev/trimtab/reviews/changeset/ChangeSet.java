@@ -88,8 +88,9 @@ public record ChangeSet(
                     new Operation.Update(target, path, erased.apply(value));
                 case Operation.Replace(var target, var _, var value) ->
                     new Operation.Replace(target, path, erased.apply(value));
-                case Operation.Values(var target, var _, var value, var isRemoval) -> new Operation.Values(target, path, erased.apply(value), isRemoval);
- default -> operation;
+                case Operation.Values(var target, var _, var value, var isRemoval) ->
+                    new Operation.Values(target, path, erased.apply(value), isRemoval);
+                default -> operation;
             };
             return new Change(
                     number,

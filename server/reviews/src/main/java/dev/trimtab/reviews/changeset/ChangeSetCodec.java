@@ -5,12 +5,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.engine.tree.ListPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,8 +76,9 @@ final class ChangeSetCodec {
                 out.writeStringField("value", wanted.json());
             }
             case Operation.Values values -> write(values.verb(), values.value(), out);
- case Operation.Move move -> write("move", new Value.Json(move.position().json().getBytes(StandardCharsets.UTF_8), false), out);
- case Operation.Delete _ -> out.writeStringField("operation", "delete");
+            case Operation.Move move ->
+                write("move", new Value.Json(move.position().json().getBytes(StandardCharsets.UTF_8), false), out);
+            case Operation.Delete _ -> out.writeStringField("operation", "delete");
             case Operation.Require _ -> throw new IllegalStateException("a condition is no change");
         }
         if (change.before() != null) {
@@ -194,8 +195,8 @@ final class ChangeSetCodec {
             case "create" -> new Operation.Create(target, path, value);
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
- case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
- case "move" -> new Operation.Move(target, path, ListPosition.parse(text("value", texts)));
+            case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
+            case "move" -> new Operation.Move(target, path, ListPosition.parse(text("value", texts)));
             default -> throw new IllegalStateException("a change set has the operation '" + kind + "'");
         };
     }

@@ -83,9 +83,10 @@ record ResolvedOperation(
             case Operation.Replace(var target, var _, var _) ->
                 new Operation.Replace(target, path, requireNonNull(value));
             case Operation.Allocate(var target, var _, var wanted) -> new Operation.Allocate(target, path, wanted);
-            case Operation.Values(var target, var _, var _, var isRemoval) -> new Operation.Values(target, path, requireNonNull(value), isRemoval);
- case Operation.Move _ -> operation.at(operation.target(), path);
- case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
+            case Operation.Values(var target, var _, var _, var isRemoval) ->
+                new Operation.Values(target, path, requireNonNull(value), isRemoval);
+            case Operation.Move _ -> operation.at(operation.target(), path);
+            case Operation.Delete(var target, var _) -> new Operation.Delete(target, path);
             case Operation.Require(var target, var _, var condition) -> new Operation.Require(target, path, condition);
         };
     }
@@ -111,8 +112,12 @@ record ResolvedOperation(
     }
 
     private Optional<NormalizedNode> reached(NormalizedNode present) {
-        return isRelative() ? Optional.empty() : Optional.ofNullable(
-                operation instanceof Operation.Update && value != null ? MergeReach.in(present, value) : present);
+        return isRelative()
+                ? Optional.empty()
+                : Optional.ofNullable(
+                        operation instanceof Operation.Update && value != null
+                                ? MergeReach.in(present, value)
+                                : present);
     }
 
     /** Fingerprints of the secrets that are masked in {@link #standing}. */
@@ -197,7 +202,8 @@ record ResolvedOperation(
     /** Whether nothing of what was there before is left. */
     boolean isWhole() {
         Kind kind = at.schema().kind();
-        return !isRelative() && (!(operation instanceof Operation.Update) || kind == Kind.LEAF || kind == Kind.LEAF_LIST);
+        return !isRelative()
+                && (!(operation instanceof Operation.Update) || kind == Kind.LEAF || kind == Kind.LEAF_LIST);
     }
 
     /** Whether {@code path} is a place or below it, both as the model writes them. A list as a whole leads to all of its entries. */
@@ -241,7 +247,8 @@ record ResolvedOperation(
 
     /** Whether nothing is left of {@code earlier}, an operation below this one that came before it. */
     boolean replaces(ResolvedOperation earlier) {
-        if (keepsSecrets() || isRelative()) { return false; // it builds on the earlier one
+        if (keepsSecrets() || isRelative()) {
+            return false; // it builds on the earlier one
         }
         if (operation instanceof Operation.Allocate) {
             return earlier.operation instanceof Operation.Allocate; // a value that was written may be kept

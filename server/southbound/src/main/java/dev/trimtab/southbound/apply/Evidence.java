@@ -142,8 +142,15 @@ public record Evidence(
             state.records().imports().release(changes.get());
             forgetHashes(plan, state.memory());
         }
-        MergedLists.noteShared(state, plan.restoration().hasImport() ? changes.get() : Lists.transform(plan.restoration().savings(), Replay.Saving::change), plan.to());
-        if (!state.policy().isExclusive()) { state.records().deletions()
+        MergedLists.noteShared(
+                state,
+                plan.restoration().hasImport()
+                        ? changes.get()
+                        : Lists.transform(plan.restoration().savings(), Replay.Saving::change),
+                plan.to());
+        if (!state.policy().isExclusive()) {
+            state.records()
+                    .deletions()
                     .update(
                             path -> !Nodes.at(plan.to(), path).isEmpty(),
                             plan.removed().stream()

@@ -180,7 +180,11 @@ public final class ReadBack {
             return Optional.empty();
         }
         Claims claims = state.claimsOn(intended);
-        var comparison = new Comparison(intended, present, list -> LeafListValues.isShared(list, claims) || (plan.isWhole() && memory.isShared(list.instance().path())));
+        var comparison = new Comparison(
+                intended,
+                present,
+                list -> LeafListValues.isShared(list, claims)
+                        || (plan.isWhole() && memory.isShared(list.instance().path())));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
         Map<Path, LeftBehind> kept = new LinkedHashMap<>();
@@ -223,7 +227,7 @@ public final class ReadBack {
         return switch (fact.kind()) {
             case ADDED -> !isInOurEntry(intended, fact.path());
             case SHARED -> !isConfigured;
- case KEPT -> isConfigured; // the drift check finds out when it has gone
+            case KEPT -> isConfigured; // the drift check finds out when it has gone
             case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
         };
     }

@@ -56,7 +56,8 @@ public final class StaleNodes {
             case ROOT, CONTAINER, LIST -> Nodes.below(before, node.instance()).forEach(this::compare);
             case LEAF_LIST -> {
                 var schema = node.instance().schema();
-                if (!UserOrder.isSame(node.node(), now) && !JsonWriter.text(schema, node.node()).equals(JsonWriter.text(schema, now))) {
+                if (!UserOrder.isSame(node.node(), now)
+                        && !JsonWriter.text(schema, node.node()).equals(JsonWriter.text(schema, now))) {
                     found.add(node);
                 }
             }

@@ -84,7 +84,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 .filter(saving -> saving.change().transaction() == logged.transaction())
                 .forEach(saving -> overwritten(saving, plan, all));
         add(
-                Streams.concat(merged(logged, after, plan), undoneImport(logged),
+                Streams.concat(
+                        merged(logged, after, plan),
+                        undoneImport(logged),
                         hostKeys(logged),
                         unsaved(logged, plan),
                         restored(plan).filter(_ -> logged.lineage().isUndo()),
@@ -92,7 +94,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                         attributed(plan)),
                 all);
         all.addAll(allVlans(plan));
- if (!state().policy().isExclusive()) { add(ownedLists(), all); }
+        if (!state().policy().isExclusive()) {
+            add(ownedLists(), all);
+        }
         add(
                 PriorState.returning(state().records().prior(), change, present).stream()
                         .filter(saved -> !planner.cannotReturn(saved.instance().path(), present))
@@ -154,7 +158,8 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
             case ABSENT ->
                 Stream.of("! " + node.path() + " is missing on the device")
-                        .filter(_ -> !change.lineage().merged().contains(node.path()) && conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
+                        .filter(_ -> !change.lineage().merged().contains(node.path())
+                                && conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
             case ORDER ->
                 Stream.of("! " + node.path() + " has another order on the device")
                         .filter(_ -> !conflicts.contains(node)
@@ -254,14 +259,17 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         return logged.lineage().merged().stream()
                 .filter(list -> !logged.isImportAt(state().id())
                         && Nodes.instance(after.model(), list)
-                                .filter(at -> !UserOrder.isSame(after.read(at.id()).orElse(null), plan.to().read(at.id()).orElse(null)))
+                                .filter(at -> !UserOrder.isSame(
+                                        after.read(at.id()).orElse(null),
+                                        plan.to().read(at.id()).orElse(null)))
                                 .isPresent())
                 .map(list -> {
                     boolean isCorrected = state().policy().correctsDrift()
                             && plan.restoration().drifted().contains(list)
                             && !Nodes.at(present, list).isEmpty();
                     return (isCorrected ? "! " : "~ ") + list + " becomes "
-                            + shown(list, Nodes.json(plan.to(), list).orElse("[]")) + " on the device, which keeps the edits of others"
+                            + shown(list, Nodes.json(plan.to(), list).orElse("[]"))
+                            + " on the device, which keeps the edits of others"
                             + (isCorrected
                                     ? ". Those are drift, and its next check corrects them unless you run 'trimtab drift "
                                             + present.target() + " --adopt'"
@@ -273,7 +281,8 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     /** In OpenConfig, a trunk without {@code trunk-vlans} allows all VLANs. So the first and the last value decide about all others. */
     private List<BackendPreview> allVlans(Plan plan) {
         return change.lineage().merged().stream()
-                .filter(list -> !change.lineage().isUndo() && list.elements().getLast().name().equals("trunk-vlans"))
+                .filter(list -> !change.lineage().isUndo()
+                        && list.elements().getLast().name().equals("trunk-vlans"))
                 .flatMap(list -> {
                     String before = Nodes.json(plan.from().getFirst(), list).orElse(null);
                     String next = Nodes.json(plan.to(), list).orElse(null);
@@ -283,9 +292,14 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                     state().id().name(),
                                     "",
                                     BackendPreview.Outcome.CHANGE,
-                                    "! " + list + ": a trunk without this list allows all VLANs, so the port then allows "
+                                    "! " + list
+                                            + ": a trunk without this list allows all VLANs, so the port then allows "
                                             + (next == null ? "all of them" : "only " + next) + "\n",
-                                    List.of(new BackendPreview.Conflict(list, before, Nodes.json(present, list).orElse(null), next))));
+                                    List.of(new BackendPreview.Conflict(
+                                            list,
+                                            before,
+                                            Nodes.json(present, list).orElse(null),
+                                            next))));
                 })
                 .toList();
     }

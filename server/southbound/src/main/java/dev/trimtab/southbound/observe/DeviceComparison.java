@@ -139,7 +139,9 @@ public final class DeviceComparison {
         var comparison = new Comparison(
                 given,
                 present,
-                list -> (LeafListValues.isShared(list, claims) || memory.isShared(list.instance().path())) && !settings.isStrict(list.instance().path()));
+                list -> (LeafListValues.isShared(list, claims)
+                                || memory.isShared(list.instance().path()))
+                        && !settings.isStrict(list.instance().path()));
         comparison.add(Path.ROOT);
         comparison.differences().forEach(this::addDifference);
         claims.lists().stream()

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.Difference;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
@@ -17,6 +16,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
@@ -72,10 +72,14 @@ public final class MissingNodes {
         if (operation instanceof Operation.Values) {
             leafLists.add(at.path());
         }
-        Optional<Path> entry = missingOnTheWay(at.path()).filter(Nodes::isEntity).map(Instance::path).findFirst();
+        Optional<Path> entry = missingOnTheWay(at.path())
+                .filter(Nodes::isEntity)
+                .map(Instance::path)
+                .findFirst();
         if (operation instanceof Operation.Move) {
             // A position is one among all entries that the device has.
-            note(entry.filter(outer -> !outer.equals(at.path())).orElse(at.isEntry() ? Nodes.list(at.path()) : at.path()));
+            note(entry.filter(outer -> !outer.equals(at.path()))
+                    .orElse(at.isEntry() ? Nodes.list(at.path()) : at.path()));
         } else if (entry.isPresent()) {
             note(entry.get());
         } else if (operation instanceof Operation.Values edit) {
@@ -83,7 +87,8 @@ public final class MissingNodes {
         } else if (operation instanceof Operation.Delete && isMissing) {
             note(at.path());
         } else if (operation.value() != null && !Nodes.isValue(at.schema())) {
-            PresentTree written = PresentTree.of(present.model(), List.of(new Backend.Reading(at.path(), operation.value())), present.root());
+            PresentTree written = PresentTree.of(
+                    present.model(), List.of(new Backend.Reading(at.path(), operation.value())), present.root());
             addEntries(Nodes.with(present, written.tree()), at.path());
         }
     }
@@ -140,10 +145,16 @@ public final class MissingNodes {
         List<Instance> taken = ChangedPaths.outermost(List.copyOf(places)).stream()
                 .flatMap(place -> Nodes.at(device, place).stream())
                 .map(Match::instance)
-                .filter(at -> present.read(at.id()).isEmpty() && sent.stream().allMatch(one -> Nodes.at(one, at.path()).isEmpty()) && !at.path().hasWildcard())
+                .filter(at -> present.read(at.id()).isEmpty()
+                        && sent.stream()
+                                .allMatch(one -> Nodes.at(one, at.path()).isEmpty())
+                        && !at.path().hasWildcard())
                 .toList();
         List<Path> paths = new ArrayList<>(Lists.transform(taken, Instance::path));
-        List<Operation> operations = new ArrayList<>(taken.isEmpty() ? List.of() : ImportPlan.of(found, present, taken).operations());
+        List<Operation> operations = new ArrayList<>(
+                taken.isEmpty()
+                        ? List.of()
+                        : ImportPlan.of(found, present, taken).operations());
         Set<Path> merged = leafLists.stream()
                 .filter(list -> Nodes.isWithin(list, Set.copyOf(paths)))
                 .collect(Collectors.toUnmodifiableSet());

@@ -150,7 +150,8 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     }
 
     /** The route, with what the changes restore and release, and with the drift that they leave as it is. */
-    private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues) throws BackendRefusedException, BackendUnavailableException {
+    private Restoration restoration(Goal goal, List<LoggedChange> changes, Claims claims, boolean writesOldValues)
+            throws BackendRefusedException, BackendUnavailableException {
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(state.id()));
         Route route = Route.of(goal, state, hasImport || !state.policy().correctsDrift());
         var replay = new Replay(state, reads, route, changes);
@@ -163,8 +164,11 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
-        Restoration replayed =
-                replay.result(claims, goal.waiting().whole() || (route.isWhole() && !hasImport), goal.waiting().isRequestLast(), writesOldValues);
+        Restoration replayed = replay.result(
+                claims,
+                goal.waiting().whole() || (route.isWhole() && !hasImport),
+                goal.waiting().isRequestLast(),
+                writesOldValues);
         return replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
     }
 

@@ -53,7 +53,11 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
     private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
         TargetSnapshot to = route.to();
-        ChangedNodes changed = ChangedNodes.of(undo, undo.edits(), to, undo.change().rendered().or(undo.lineage().merged()::contains));
+        ChangedNodes changed = ChangedNodes.of(
+                undo,
+                undo.edits(),
+                to,
+                undo.change().rendered().or(undo.lineage().merged()::contains));
         var overwrites = new Overwrites(changed, to, state, reads);
         boolean wasShown = wasShown(undo);
         Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.Overwritten.Node;
-import dev.trimtab.southbound.records.Overwritten.Kind;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.NodeKey;
@@ -22,6 +20,8 @@ import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,7 +77,8 @@ public final class MergedLists {
                     || reads.hashed(state.policy()).isPassword(at)
                     || (reads.hashed(state.policy()).contains(at)
                             && node != null
-                            && LeafListValues.texts(at.schema(), node).anyMatch(text -> HashedLeaves.isMask('"' + text + '"')));
+                            && LeafListValues.texts(at.schema(), node)
+                                    .anyMatch(text -> HashedLeaves.isMask('"' + text + '"')));
             if (!isHidden) {
                 shown.put(path, LeafLists.values(at.schema(), node));
             }
@@ -92,7 +93,7 @@ public final class MergedLists {
      * @param restores the nodes that undos write back, of which the merged lists are taken out here
      */
     void apply(LoggedChange change, Map<Path, Node> saved, List<Node> ofUndone, Map<Path, Node> restores) {
-        
+
         ChangedNodes changed = ChangedNodes.of(change, change.edits(), intended, _ -> false);
         Predicate<Path> isRendered = change.change().rendered();
         Maps.filterKeys(lists, changed::contains).forEach((path, at) -> {
@@ -100,7 +101,7 @@ public final class MergedLists {
             List<Object> after = values(changed.after(), at);
             List<Object> present = next.getOrDefault(path, shown.getOrDefault(path, before));
             boolean isMerged = change.lineage().merged().contains(path);
-            if ( (isMerged || next.containsKey(path)) && !isRendered.test(path)) {
+            if ((isMerged || next.containsKey(path)) && !isRendered.test(path)) {
                 saved.compute(path, (_, _) -> isSame(at, present, before) ? null : node(at, present));
             }
             if (isMerged) {
@@ -118,7 +119,9 @@ public final class MergedLists {
                         path,
                         Optional.ofNullable(restores.get(path))
                                 .flatMap(node -> values(node, at))
-                                .orElseGet(() -> changed.after().read(at.id()).isPresent() ? after : merged(at, present, before, after, after)));
+                                .orElseGet(() -> changed.after().read(at.id()).isPresent()
+                                        ? after
+                                        : merged(at, present, before, after, after)));
                 overwritten.put(path, true);
                 return;
             }
@@ -130,12 +133,15 @@ public final class MergedLists {
     void skip(LoggedChange imported) {
         if (!next.isEmpty() && !imported.lineage().isUndo()) {
             ChangedNodes changed = ChangedNodes.of(imported, imported.edits(), intended);
-            next.keySet().removeIf(list -> changed.contains(list) && !imported.lineage().merged().contains(list));
+            next.keySet()
+                    .removeIf(list -> changed.contains(list)
+                            && !imported.lineage().merged().contains(list));
         }
     }
 
     /** A value is removed unless the device had it earlier, and is added only if it had. */
-    private static List<Object> merged(Instance at, List<Object> present, List<Object> before, List<Object> after, List<Object> earlier) {
+    private static List<Object> merged(
+            Instance at, List<Object> present, List<Object> before, List<Object> after, List<Object> earlier) {
         Function<Object, String> text = value -> LeafListValues.text(at.schema(), value);
         Set<String> old = before.stream().map(text).collect(Collectors.toSet());
         Set<String> wanted = after.stream().map(text).collect(Collectors.toSet());
@@ -151,7 +157,9 @@ public final class MergedLists {
         String parent = NodeKey.of(at.path()).parent();
         return Stream.concat(
                         after.stream(),
-                        before.stream().filter(value -> prior.contains(NodeKey.ofValue(parent, at.schema(), LeafLists.text(at.schema(), value)))))
+                        before.stream()
+                                .filter(value -> prior.contains(
+                                        NodeKey.ofValue(parent, at.schema(), LeafLists.text(at.schema(), value)))))
                 .distinct()
                 .toList();
     }
@@ -193,8 +201,9 @@ public final class MergedLists {
 
     private void requireUnchanged(Instance at, Route route) throws BackendRefusedException {
         if (!route.from().stream().allMatch(one -> ChangedNodes.agree(one, intended, at))) {
-            throw new BackendRefusedException("the values of " + at.path()
-                    + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute");
+            throw new BackendRefusedException(
+                    "the values of " + at.path()
+                            + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute");
         }
     }
 
@@ -223,7 +232,8 @@ public final class MergedLists {
     private static boolean isOfServices(DeliveryState state, Path list) {
         return state.sent().confirmed().stream()
                 .anyMatch(last -> OwnedListChanges.claims(last)
-                        .filter(claims -> Nodes.at(last, list).stream().anyMatch(ours -> LeafListValues.isShared(ours, claims)))
+                        .filter(claims ->
+                                Nodes.at(last, list).stream().anyMatch(ours -> LeafListValues.isShared(ours, claims)))
                         .isPresent());
     }
 
@@ -241,7 +251,8 @@ public final class MergedLists {
 
     private Optional<List<Object>> values(Node saved, Instance at) {
         return switch (saved.kind()) {
-            case VALUE -> Optional.of(LeafLists.values(at.schema(), TreeEdits.decode(intended.model(), at, saved.text())));
+            case VALUE ->
+                Optional.of(LeafLists.values(at.schema(), TreeEdits.decode(intended.model(), at, saved.text())));
             case ABSENT -> Optional.of(LeafLists.values(at.schema(), null));
             case ENTRY, UNKNOWN, ORDER -> Optional.empty();
         };
@@ -250,6 +261,10 @@ public final class MergedLists {
     private static Node node(Instance at, List<Object> values) {
         return values.isEmpty()
                 ? new Node(at.path(), Kind.ABSENT)
-                : new Node(at.path(), Kind.VALUE, JsonWriter.text(at.schema(), LeafLists.node(at.schema(), values)), at.path());
+                : new Node(
+                        at.path(),
+                        Kind.VALUE,
+                        JsonWriter.text(at.schema(), LeafLists.node(at.schema(), values)),
+                        at.path());
     }
 }

@@ -120,7 +120,8 @@ public record Plan(
         Set<Path> missing = Set.copyOf(
                 Maps.filterValues(nodes, node -> node.kind() == Kind.ABSENT).keySet());
         return nodes.values().stream()
-                .filter(node -> !ChangedPaths.isWithin(node.path().parent(), missing) && !saving.change().lineage().merged().contains(node.path()))
+                .filter(node -> !ChangedPaths.isWithin(node.path().parent(), missing)
+                        && !saving.change().lineage().merged().contains(node.path()))
                 .filter(node -> {
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {

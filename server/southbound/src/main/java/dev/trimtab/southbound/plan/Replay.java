@@ -102,13 +102,18 @@ public final class Replay {
         List<Overwrites> all = Stream.concat(unsaved.values().stream(), named.values().stream())
                 .toList();
         this.merged = new MergedLists(state, intended, changes);
- List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.paths().stream()).toList();
+        List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.paths().stream())
+                .toList();
         Optional<PresentTree> present = places.isEmpty()
                 ? Optional.empty()
                 : reads.optional(() -> reads.beforeWriting(
                         places, all.stream().flatMap(Overwrites::entries).toList(), intended));
         present.ifPresent(tree -> merged.read(tree, reads));
- for (LoggedChange change : changes) { if (change.isImportAt(state.id())) { skip(change); merged.skip(change); }
+        for (LoggedChange change : changes) {
+            if (change.isImportAt(state.id())) {
+                skip(change);
+                merged.skip(change);
+            }
             sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
         }
         TargetSnapshot afterwards = Nodes.written(
@@ -230,8 +235,11 @@ public final class Replay {
         List<TargetSnapshot> unanswered = from.stream()
                 .filter(one -> !precedes(one, change) && one.model().equals(intended.model()))
                 .toList();
-        boolean isFirstTry = !state.sent().mayHave(change.revision())|| (unsaved != null&& present.filter(tree -> unsaved.isMissing(tree, unanswered)).isPresent());
- if (isFirstTry) {
+        boolean isFirstTry = !state.sent().mayHave(change.revision())
+                || (unsaved != null
+                        && present.filter(tree -> unsaved.isMissing(tree, unanswered))
+                                .isPresent());
+        if (isFirstTry) {
             boolean isUnread = present.isEmpty()
                     && named.containsKey(change.revision())
                     && !change.edits().isEmpty();
@@ -276,7 +284,8 @@ public final class Replay {
                             node.text(),
                             node.cause())
                     : node);
-            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree()))); }
+            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
+        }
         if (!merged.paths().isEmpty()) {
             merge(change, isFirstTry, overwrites.get());
         }
@@ -286,11 +295,14 @@ public final class Replay {
         Saving saving = requireNonNull(savings.get(change.revision()));
         Map<Path, Node> nodes = new LinkedHashMap<>();
         saving.nodes().ifPresent(all -> all.forEach(node -> nodes.put(node.path(), node)));
-        List<Node> ofUndone = change.lineage().isUndo() ? saved(change.lineage().undone()).orElse(List.of()) : List.of();
+        List<Node> ofUndone =
+                change.lineage().isUndo() ? saved(change.lineage().undone()).orElse(List.of()) : List.of();
         merged.apply(change, isFirstTry ? nodes : new HashMap<>(), ofUndone, restores);
         if (isFirstTry) {
             nodes.replaceAll((path, node) -> merged.paths().contains(path) ? overwrites.storable(node) : node);
-            savings.put(change.revision(), new Saving(change, saving.nodes().map(_ -> List.copyOf(nodes.values())), saving.named(), true));
+            savings.put(
+                    change.revision(),
+                    new Saving(change, saving.nodes().map(_ -> List.copyOf(nodes.values())), saving.named(), true));
         }
     }
 
@@ -299,7 +311,9 @@ public final class Replay {
         Predicate<Path> isRendered = change.change().rendered();
         List<Node> edited = present.stream()
                 .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                        .flatMap(all -> all.editedSince(tree, from, isRendered))).filter(node -> !change.lineage().merged().contains(node.path())).toList();
+                        .flatMap(all -> all.editedSince(tree, from, isRendered)))
+                .filter(node -> !change.lineage().merged().contains(node.path()))
+                .toList();
         List<Node> newer = edited.stream()
                 .filter(node -> !isRendered.test(node.cause())
                         && overwrites.storable(node).kind() != Kind.UNKNOWN
@@ -465,9 +479,10 @@ public final class Replay {
      *
      * @param isWhole whether all of the configuration is sent
      * @param isCorrection whether a user has requested that, so that no value of others is merged
- * @param writesOldValues false if the device has refused them
+     * @param writesOldValues false if the device has refused them
      */
-    public Restoration result(Claims claims, boolean isWhole, boolean isCorrection, boolean writesOldValues) throws BackendRefusedException {
+    public Restoration result(Claims claims, boolean isWhole, boolean isCorrection, boolean writesOldValues)
+            throws BackendRefusedException {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
                 .map(node -> returning().withClaimedValues(node, claims))
@@ -476,12 +491,13 @@ public final class Replay {
         boolean isMoved = !wanted.isEmpty()
                 || !unwritten.isEmpty()
                 || from.stream().anyMatch(one -> !one.model().equals(intended.model()));
-        Restoration result = isMoved? Restoration.of(
+        Restoration result = isMoved
+                ? Restoration.of(
                         new Route(from, intended, route.touched(), isWhole),
                         wanted,
                         unwritten,
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
- return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
+        return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
     }
 }

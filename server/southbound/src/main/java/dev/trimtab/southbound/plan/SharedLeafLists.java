@@ -91,11 +91,20 @@ public final class SharedLeafLists {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
         for (Path place : places) {
-            Stream<Path> ofPeople = keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream();
- List<Match> lists = Stream.concat(claims.within(place).filter(claim -> claim.node().value().isPresent()).map(claim -> claim.node().path()), ofPeople).distinct()
+            Stream<Path> ofPeople =
+                    keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream();
+            List<Match> lists = Stream.concat(
+                            claims.within(place)
+                                    .filter(claim -> claim.node().value().isPresent())
+                                    .map(claim -> claim.node().path()),
+                            ofPeople)
+                    .distinct()
                     .filter(list -> !basis.isStrict(list))
                     .flatMap(list -> Nodes.at(intended, list).stream())
-                    .filter(list -> isShared(list, claims) || (!keepsDrift && basis.memory().isShared(list.instance().path()))).toList();
+                    .filter(list -> isShared(list, claims)
+                            || (!keepsDrift
+                                    && basis.memory().isShared(list.instance().path())))
+                    .toList();
             Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
             for (Match list : lists) {
                 Optional<NormalizedNode> theirs = present.flatMap(

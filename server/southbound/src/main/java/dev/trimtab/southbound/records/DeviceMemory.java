@@ -59,14 +59,16 @@ public final class DeviceMemory {
         KEPT,
         /** The device has confirmed a new value, and still has the hash of the earlier one. The digest is of that hash and the new value. */
         STALE,
- /** Values were added to the leaf-list one by one, so those of others are no drift. */
- SHARED }
+        /** Values were added to the leaf-list one by one, so those of others are no drift. */
+        SHARED
+    }
 
     /** What a device showed at a path right after a change. */
     public record Fact(Kind kind, Path path, String digest) {
         /** The fact of a value, as JSON, or of null for nothing. */
         public static Fact of(Kind kind, Path path, @Nullable String shown) {
-            return new Fact(kind, path, shown == null ? "" : DeviceMemory.digest(shown)); }
+            return new Fact(kind, path, shown == null ? "" : DeviceMemory.digest(shown));
+        }
 
         public static Fact shared(Path leafList) {
             return new Fact(Kind.SHARED, leafList, "-");

@@ -48,7 +48,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 final class Configurations {
     static final TargetId TARGET = new TargetId("box");
     static final ServedModel SERVED = load();
- static final Path SEARCH = Path.parse("/box/search");
+    static final Path SEARCH = Path.parse("/box/search");
 
     private static final LoadedModel MODEL = SERVED.model();
     private static final Claim.Claimant SERVICE =
@@ -152,17 +152,25 @@ final class Configurations {
     /** An import or an adoption. */
     static Optional<Version> takeOver(Version now, List<Operation> operations, Set<Path> merged) {
         if (!operations.isEmpty() && operations.getFirst() instanceof Operation.Values added) {
-            Values more = Values.NONE.merged(SEARCH.toString(), new String(((Value.Json) added.value()).text(), StandardCharsets.UTF_8));
-            return change(now, now.values().edited(String.join(" ", more.nodes()).replace("/box/", "")), Lineage.importFrom(BackendId.DEFAULT).merging(Set.of(SEARCH)));
+            Values more = Values.NONE.merged(
+                    SEARCH.toString(), new String(((Value.Json) added.value()).text(), StandardCharsets.UTF_8));
+            return change(
+                    now,
+                    now.values().edited(String.join(" ", more.nodes()).replace("/box/", "")),
+                    Lineage.importFrom(BackendId.DEFAULT).merging(Set.of(SEARCH)));
         }
-        List<Edit> edits = operations.stream().<Edit>map(one -> one instanceof Operation.Replace replace
+        List<Edit> edits = operations.stream()
+                .<Edit>map(one -> one instanceof Operation.Replace replace
                         ? new Edit.Put(
                                 one.path(),
                                 new String(((Value.Json) replace.value()).text(), StandardCharsets.UTF_8),
                                 null)
                         : new Edit.Delete(one.path(), ""))
                 .toList();
-        return change(now, values(Nodes.written(now.snapshot(), edits)), Lineage.importFrom(BackendId.DEFAULT).merging(merged));
+        return change(
+                now,
+                values(Nodes.written(now.snapshot(), edits)),
+                Lineage.importFrom(BackendId.DEFAULT).merging(merged));
     }
 
     /** The configuration of another target that has imported a device. */

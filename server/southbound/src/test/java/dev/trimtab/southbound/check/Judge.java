@@ -31,8 +31,8 @@ public final class Judge {
 
     /** By the numbers of the transactions: the imports and their undos. */
     private final Set<Integer> imports;
- /** The transactions that add or remove a value, and their undos. */
- private final Set<Integer> ofValues;
+    /** The transactions that add or remove a value, and their undos. */
+    private final Set<Integer> ofValues;
 
     /** What each transaction that was sent by itself has done to the device. */
     private final Map<Integer, Effect> effects;
@@ -73,7 +73,7 @@ public final class Judge {
     public Judge(Setting setting) {
         this.setting = setting;
         this.imports = new TreeSet<>();
- this.ofValues = new TreeSet<>();
+        this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
     }
@@ -81,7 +81,7 @@ public final class Judge {
     Judge(Judge other) {
         this.setting = other.setting;
         this.imports = new TreeSet<>(other.imports);
- this.ofValues = new TreeSet<>(other.ofValues);
+        this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
         this.fault = other.fault;
@@ -145,7 +145,11 @@ public final class Judge {
                     before.configuration().hashed(),
                     after.configuration().hashed(),
                     told.preview()));
-            if (isImport) { imports.add(number); } else if (step.kind() == Step.Kind.VALUE || ofValues.contains(undone)) { ofValues.add(number); }
+            if (isImport) {
+                imports.add(number);
+            } else if (step.kind() == Step.Kind.VALUE || ofValues.contains(undone)) {
+                ofValues.add(number);
+            }
         }
         if (step.kind() == Step.Kind.IMPORT && !told.status().equals(Told.DENIED)) {
             isAllImported = true;
@@ -227,8 +231,9 @@ public final class Judge {
                     .forEach(changed::add));
         }
 
-        void judge() { judgeValues();
- had.differences(has).forEach(this::judgeWrite);
+        void judge() {
+            judgeValues();
+            had.differences(has).forEach(this::judgeWrite);
             judgeOrder();
             judgeAnswer();
             judgeAdvice();
@@ -258,9 +263,13 @@ public final class Judge {
 
         /** Naming the other values does not allow to change them. Only a correction may, or the repair of a Set without an answer. */
         private void judgeValues() {
-            boolean isOnlyOfValues = waiting.stream().allMatch(one -> one.isImport() || ofValues.contains(one.number())) && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
+            boolean isOnlyOfValues = waiting.stream().allMatch(one -> one.isImport() || ofValues.contains(one.number()))
+                    && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
             boolean mayCorrect = corrects && step.kind().compareTo(Step.Kind.IMPORT) > 0;
-            require(!isOnlyOfValues || mayCorrect || changed.containsAll(had.differences(has)), "4 another value of the leaf-list changes", has.toString());
+            require(
+                    !isOnlyOfValues || mayCorrect || changed.containsAll(had.differences(has)),
+                    "4 another value of the leaf-list changes",
+                    has.toString());
         }
 
         private void judgeWrite(String node) {

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
  */
 public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
     private static final Set<Step.Kind> KINDS = Set.of(
-            Step.Kind.CHANGE, Step.Kind.VALUE, Step.Kind.COLLEAGUE,
+            Step.Kind.CHANGE,
+            Step.Kind.VALUE,
+            Step.Kind.COLLEAGUE,
             Step.Kind.UNDO,
             Step.Kind.IMPORT,
             Step.Kind.ADOPT,
@@ -39,7 +41,8 @@ public record Sample(Shape shape, Setting setting, List<Outcome> outcomes) {
                     .filter(one -> !one.told().status().equals(Told.DENIED))
                     .orElse(null);
             // A server imports a leaf-list before it adds the first value.
-            boolean needsImport = step.kind() == Step.Kind.VALUE && world.scene().configuration().nodes().stream().noneMatch(node -> node.contains("/search"));
+            boolean needsImport = step.kind() == Step.Kind.VALUE
+                    && world.scene().configuration().nodes().stream().noneMatch(node -> node.contains("/search"));
             if (next != null && !needsImport) {
                 outcomes.add(new Outcome(step, next.told(), next.scene()));
                 world = next;

@@ -83,13 +83,15 @@ public enum Shape {
         edits.forEach(edit -> steps.add(new Step(Step.Kind.CHANGE, edit)));
         ofColleague.forEach(edit -> steps.add(new Step(Step.Kind.COLLEAGUE, edit)));
         if (this == LEAF_LIST) {
-            Stream.of("search[.=c]", "-search[.=a]", "-search[.=c]").forEach(edit -> steps.add(new Step(Step.Kind.VALUE, edit)));
+            Stream.of("search[.=c]", "-search[.=a]", "-search[.=c]")
+                    .forEach(edit -> steps.add(new Step(Step.Kind.VALUE, edit)));
         }
         steps.add(new Step(Step.Kind.SERVICE, service));
         IntStream.rangeClosed(1, transactions)
                 .forEach(number -> steps.add(new Step(Step.Kind.UNDO, Integer.toString(number))));
         Stream.of(Step.Kind.values())
-                .filter(kind -> kind.compareTo(Step.Kind.IMPORT) >= 0 && (kind != Step.Kind.PRIOR_IMPORT || this == LEAF_LIST || this == ORDERED_LIST))
+                .filter(kind -> kind.compareTo(Step.Kind.IMPORT) >= 0
+                        && (kind != Step.Kind.PRIOR_IMPORT || this == LEAF_LIST || this == ORDERED_LIST))
                 .forEach(kind -> steps.add(new Step(kind, "")));
         return steps;
     }

@@ -1,9 +1,9 @@
 package dev.trimtab.southbound.check;
 
-import dev.trimtab.model.Value;
 import com.google.common.collect.ImmutableSet;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
@@ -12,9 +12,9 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.Value;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ReadBack;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -69,7 +69,9 @@ final class SimulatedServer implements BackendHistory {
 
     /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
-            Step.Kind.CHANGE, Step.Kind.VALUE, Step.Kind.SERVICE,
+            Step.Kind.CHANGE,
+            Step.Kind.VALUE,
+            Step.Kind.SERVICE,
             Step.Kind.UNDO,
             Step.Kind.TIMER,
             Step.Kind.RESTART,
@@ -260,9 +262,14 @@ final class SimulatedServer implements BackendHistory {
             case CHANGE ->
                 Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE)
                         .map(this::commit);
-            case VALUE -> Configurations.change(now, now.values().edited(step.argument()), Lineage.NONE.merging(Set.of(Configurations.SEARCH))).map(this::commit);
- case PRIOR_IMPORT -> importMissing();
- case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
+            case VALUE ->
+                Configurations.change(
+                                now,
+                                now.values().edited(step.argument()),
+                                Lineage.NONE.merging(Set.of(Configurations.SEARCH)))
+                        .map(this::commit);
+            case PRIOR_IMPORT -> importMissing();
+            case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
             case UNDO ->
                 Optional.of(Integer.parseInt(step.argument()))
                         .filter(number -> number < log.size())
@@ -330,11 +337,19 @@ final class SimulatedServer implements BackendHistory {
     /** What the removal of any value and the move of a rule would import. */
     private Optional<Told> importMissing() {
         var missing = new MissingNodes(now(), _ -> true);
-        missing.add(new Operation.Values(Configurations.TARGET, Configurations.SEARCH, new Value.Json("[\"a\",\"c\"]".getBytes(StandardCharsets.UTF_8), true), true));
-        missing.add(new Operation.Move(Configurations.TARGET, Path.parse("/box/rule[name=b]"), new ListPosition(ListPosition.Insert.FIRST, "")));
+        missing.add(new Operation.Values(
+                Configurations.TARGET,
+                Configurations.SEARCH,
+                new Value.Json("[\"a\",\"c\"]".getBytes(StandardCharsets.UTF_8), true),
+                true));
+        missing.add(new Operation.Move(
+                Configurations.TARGET,
+                Path.parse("/box/rule[name=b]"),
+                new ListPosition(ListPosition.Insert.FIRST, "")));
         try {
             MissingNodes.Found found = missing.at(
-                    DeviceConfiguration.of(now(), planner().reads(), state(), false).beside(Configurations.claims(now()), now()),
+                    DeviceConfiguration.of(now(), planner().reads(), state(), false)
+                            .beside(Configurations.claims(now()), now()),
                     sent.stream().map(revision -> log.get(revision).snapshot()).toList());
             return isHeld ? Optional.empty() : takeOver(found.operations(), found.merged(), "");
         } catch (BackendRefusedException | BackendUnavailableException | FailureException _) {
@@ -346,7 +361,8 @@ final class SimulatedServer implements BackendHistory {
         return takeOver(operations, Set.of(), remark);
     }
 
-    private Optional<Told> takeOver(List<Operation> operations, Set<Path> merged, String remark) { return Configurations.takeOver(log.getLast(), operations, merged).map(next -> {
+    private Optional<Told> takeOver(List<Operation> operations, Set<Path> merged, String remark) {
+        return Configurations.takeOver(log.getLast(), operations, merged).map(next -> {
             add(next);
             deliver();
             return told(remark, false);

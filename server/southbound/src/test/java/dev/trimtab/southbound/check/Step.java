@@ -13,16 +13,16 @@ public record Step(Kind kind, String argument) {
     /** Those from {@link #IMPORT} on have no argument. A fault lasts for the server's next step. */
     public enum Kind {
         CHANGE,
- /** Adds one value to a leaf-list, or removes it. */
- VALUE,
- COLLEAGUE,
+        /** Adds one value to a leaf-list, or removes it. */
+        VALUE,
+        COLLEAGUE,
         /** Adds the instance, or deletes it if it exists. */
         SERVICE,
         UNDO,
         IMPORT,
- /** The import before a change that refers to what only the device has. */
- PRIOR_IMPORT,
- ADOPT,
+        /** The import before a change that refers to what only the device has. */
+        PRIOR_IMPORT,
+        ADOPT,
         CORRECT,
         /** A correction that may delete most of the device. */
         FORCE,

@@ -62,7 +62,9 @@ public final class ChangeSetJson {
 
     private static PlannedChangeDto change(ChangeSet.Change change) {
         Operation operation = change.operation();
-        String kind = operation instanceof Operation.Values values ? values.verb() : operation.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        String kind = operation instanceof Operation.Values values
+                ? values.verb()
+                : operation.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         return new PlannedChangeDto(
                         (int) change.number(),
                         kind,
@@ -73,8 +75,10 @@ public final class ChangeSetJson {
     }
 
     private static @Nullable String value(Operation operation) {
-        if (operation instanceof Operation.Move move) { return move.position().json(); }
- if (operation instanceof Operation.Allocate allocate) {
+        if (operation instanceof Operation.Move move) {
+            return move.position().json();
+        }
+        if (operation instanceof Operation.Allocate allocate) {
             return allocate.wanted().json();
         }
         return operation.value() instanceof Value.Json(byte[] text, var _)
@@ -91,7 +95,8 @@ public final class ChangeSetJson {
                 migrations.add(TransactionJson.change(target, change));
             }
             for (ApiEditDto edit : TransactionJson.edits(change)) {
-                edits.add(new ReviewEditDto(target.value(), edit.path(), edit.before(), edit.after(), edit.service(), edit.entries()));
+                edits.add(new ReviewEditDto(
+                        target.value(), edit.path(), edit.before(), edit.after(), edit.service(), edit.entries()));
             }
         });
         List<Mistake> mistakes = new ArrayList<>(review.mistakes());

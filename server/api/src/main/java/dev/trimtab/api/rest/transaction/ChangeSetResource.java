@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.transaction;
 
-import dev.trimtab.api.rest.http.Problem;
 import static dev.trimtab.api.rest.http.Dtos.each;
 
 import dev.trimtab.api.rest.call.Body;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.RequestAudit;
@@ -80,7 +80,8 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
             throw TransactionWrites.refusal(request, TransactionWrites.MALFORMED, List.of());
         }
         importFirst(call, request);
- try { return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
+        try {
+            return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
         } catch (MistakesException e) {
             if (e.failure() instanceof Failure.Denied(String reason)) {
                 RequestAudit.note(ctx, reason);
@@ -94,12 +95,15 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         Principal principal = call.principal();
         var _ = sets.require(principal, call.param("id"));
         ImportFirst first = changes.importFirst();
-        List<Operation> unasked = request.all().stream().filter(request.imports().negate()).toList();
+        List<Operation> unasked =
+                request.all().stream().filter(request.imports().negate()).toList();
         List<PriorImports.Import> offered = first.imports().of(principal, unasked, _ -> false);
         if (!offered.isEmpty()) {
-            throw ImportFirst.offering(offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));
+            throw ImportFirst.offering(
+                    offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));
         }
-        List<PriorImports.Import> needed = first.imports().of(principal, request.all().stream().filter(request.imports()).toList(), _ -> true);
+        List<PriorImports.Import> needed = first.imports()
+                .of(principal, request.all().stream().filter(request.imports()).toList(), _ -> true);
         if (!needed.isEmpty()) {
             var _ = first.commit(new Changes.Request(principal, List.of(), Map.of(), changes.options(call)), needed);
         }

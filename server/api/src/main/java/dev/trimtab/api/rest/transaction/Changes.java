@@ -72,11 +72,11 @@ public final class Changes {
     private final BackendService backends;
     private final TransactionJson json;
     private final RestSettings settings;
- private final ImportFirst importFirst;
+    private final ImportFirst importFirst;
     private final Targets present;
     private final Supplier<EditSentences> sentences;
 
- public Changes(
+    public Changes(
             Kernel kernel,
             ChangeRequests requests,
             BackendService backends,
@@ -275,11 +275,18 @@ public final class Changes {
             Principal principal,
             CommitResult result,
             WriteOptions options,
-            int status, boolean withEdits) {
+            int status,
+            boolean withEdits) {
         return outcome(ctx, principal, new ImportFirst.Tried(result, Map.of()), options, status, withEdits);
     }
 
-    ApiChangeDto outcome(Context ctx, Principal principal, ImportFirst.Tried made, WriteOptions options, int status, boolean withEdits) {
+    ApiChangeDto outcome(
+            Context ctx,
+            Principal principal,
+            ImportFirst.Tried made,
+            WriteOptions options,
+            int status,
+            boolean withEdits) {
         CommitResult result = made.result();
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
@@ -359,13 +366,23 @@ public final class Changes {
         return previews(principal, changes, isUndo, Map.of());
     }
 
-    private @Nullable List<ApiPreviewDto> previews(Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo, Map<TargetId, List<Edit>> imported) {
+    private @Nullable List<ApiPreviewDto> previews(
+            Principal principal,
+            Map<TargetId, TargetChange> changes,
+            boolean isUndo,
+            Map<TargetId, List<Edit>> imported) {
         return nullIfEmpty(new TreeMap<>(changes)
                 .entrySet().stream()
                         .gather(Gatherers.mapConcurrent(
                                 PREVIEWS_AT_ONCE,
                                 change -> each(
-                                        backends.previews().of(principal, change.getKey(), changes, isUndo, imported.getOrDefault(change.getKey(), List.of())),
+                                        backends.previews()
+                                                .of(
+                                                        principal,
+                                                        change.getKey(),
+                                                        changes,
+                                                        isUndo,
+                                                        imported.getOrDefault(change.getKey(), List.of())),
                                         one -> dto(change.getKey(), one))))
                         .flatMap(List::stream)
                         .toList());

@@ -101,8 +101,11 @@ public final class EditSentences {
                                     "...")
                     : count + " " + name(model, list, count != 1);
             if (entry == depth) {
-                String verb = after != null ? (before == null ? "Add " : "Change ") : group.position().isEmpty() ? "Delete " : "Move ";
- return verb + entries + (isOpen ? Ascii.truncate(group.position(), VALUE_MAX, "...") : "") + " on " + on;
+                String verb = after != null
+                        ? (before == null ? "Add " : "Change ")
+                        : group.position().isEmpty() ? "Delete " : "Move ";
+                return verb + entries + (isOpen ? Ascii.truncate(group.position(), VALUE_MAX, "...") : "") + " on "
+                        + on;
             }
             on = entries + " of " + on;
         }

@@ -51,7 +51,9 @@ final class EntryEdits {
         Map<Path, JsonNode> all = new LinkedHashMap<>();
         for (JsonNode entry : entries) {
             if (keys.stream().allMatch(key -> entry.path(key).isValueNode())) {
-                var element = new PathElement(list.elements().getLast().name(), Maps.toMap(keys, key -> entry.path(key).asText()));
+                var element = new PathElement(
+                        list.elements().getLast().name(),
+                        Maps.toMap(keys, key -> entry.path(key).asText()));
                 all.put(list.parent().child(element), entry);
             }
         }
@@ -72,11 +74,21 @@ final class EntryEdits {
         for (int i = 0; i < order.size(); i++) {
             Path path = order.get(i);
             boolean isChanged = !Objects.equals(from.get(path), to.get(path));
-            var edit = new ApiEditDto(path.toString()).withBefore(isChanged ? from.get(path) : null).withAfter(isChanged ? to.get(path) : null);
+            var edit = new ApiEditDto(path.toString())
+                    .withBefore(isChanged ? from.get(path) : null)
+                    .withAfter(isChanged ? to.get(path) : null);
             if (!unmoved.contains(path)) {
-                edits.add(i + 1 == order.size()
-                        ? edit.withInsert("last")
-                        : edit.withInsert("before").withPoint(String.join(" ", order.get(i + 1).elements().getLast().keys().values())));
+                edits.add(
+                        i + 1 == order.size()
+                                ? edit.withInsert("last")
+                                : edit.withInsert("before")
+                                        .withPoint(String.join(
+                                                " ",
+                                                order.get(i + 1)
+                                                        .elements()
+                                                        .getLast()
+                                                        .keys()
+                                                        .values())));
             } else if (isChanged) {
                 edits.add(edit);
             }

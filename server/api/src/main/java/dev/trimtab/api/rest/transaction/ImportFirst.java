@@ -1,12 +1,11 @@
 package dev.trimtab.api.rest.transaction;
 
-import dev.trimtab.api.rest.http.Problem;
-import dev.trimtab.contract.common.ApiImportableDto;
-import dev.trimtab.southbound.PriorImports.Import;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
+import dev.trimtab.contract.common.ApiImportableDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -28,6 +27,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.PriorImports;
+import dev.trimtab.southbound.PriorImports.Import;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,10 +56,14 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
 
     /** Makes a dry run of both, and refuses what either would refuse. */
     Tried tryOut(Changes.Request request, List<Import> all) {
-        CommitResult first = transactions.commit(command(request.principal(), all).asDryRun());
-        if (request.options().proposes() || first.objections().stream().anyMatch(Objection.Diverted.class::isInstance)) {
-            throw new Failure.FailedPrecondition(sentence(all, "has to be imported first, and that needs a second person") + ": trimtab import "
-                            + all.getFirst().target() + " --path '" + all.getFirst().places().getFirst() + "' --request-approval")
+        CommitResult first =
+                transactions.commit(command(request.principal(), all).asDryRun());
+        if (request.options().proposes()
+                || first.objections().stream().anyMatch(Objection.Diverted.class::isInstance)) {
+            throw new Failure.FailedPrecondition(
+                            sentence(all, "has to be imported first, and that needs a second person")
+                                    + ": trimtab import " + all.getFirst().target() + " --path '"
+                                    + all.getFirst().places().getFirst() + "' --request-approval")
                     .asException();
         }
         List<Operation> both = new ArrayList<>(command(request.principal(), all).operations());
@@ -71,23 +75,31 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                 .collect(Collectors.toMap(Import::target, Import::lineage));
         CommitResult whole;
         try {
-            whole = transactions.commit(new Command(request.principal(), both, request.options().comment(), "", request.expected(), true).withLineages(lineages));
+            whole = transactions.commit(
+                    new Command(request.principal(), both, request.options().comment(), "", request.expected(), true)
+                            .withLineages(lineages));
         } catch (MistakesException e) {
             throw new MistakesException(
                     e.failure(),
                     Lists.transform(e.mistakes(), one -> one.numbered(number -> Math.max(0, number - count))));
         }
         Map<TargetId, TargetChange> changes = new HashMap<>(whole.targets());
-        first.targets().forEach((target, imported) -> changes.put(target, after(request, target, imported, whole.targets().get(target))));
+        first.targets()
+                .forEach((target, imported) -> changes.put(
+                        target, after(request, target, imported, whole.targets().get(target))));
         return new Tried(
                 whole.withTargets(changes)
-                        .withNotices(whole.notices().withBroken(Map.of()).withWarning(sentence(all, "is imported first, and managed from then on"))),
+                        .withNotices(whole.notices()
+                                .withBroken(Map.of())
+                                .withWarning(sentence(all, "is imported first, and managed from then on"))),
                 Maps.transformValues(first.targets(), TargetChange::edits));
     }
 
     /** The difference between the configuration after an import and that after both. */
-    private TargetChange after(Changes.Request request, TargetId target, TargetChange imported, @Nullable TargetChange both) {
-        TargetSnapshot present = reads.read(request.principal(), Action.READ, target).view().snapshot();
+    private TargetChange after(
+            Changes.Request request, TargetId target, TargetChange imported, @Nullable TargetChange both) {
+        TargetSnapshot present =
+                reads.read(request.principal(), Action.READ, target).view().snapshot();
         List<Edit> edits = TreeEdits.edits(
                 present.model(),
                 Nodes.written(present, imported.edits()).root(),
@@ -109,7 +121,8 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
     /** Commits the imports, unless the change would be refused after them. */
     Committed commit(Changes.Request request, List<Import> all) {
         var _ = tryOut(request, all);
-        CommitResult result = transactions.commit(command(request.principal(), all), request.options().abandoned());
+        CommitResult result = transactions.commit(
+                command(request.principal(), all), request.options().abandoned());
         Map<TargetId, Revision> expected = new HashMap<>(request.expected());
         result.revisions().forEach(expected::replace);
         return new Committed(
@@ -129,8 +142,11 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
     }
 
     /** The refusal of some operations with the offer to import, if their devices have what they refer to. */
-    public Optional<ProblemException> offering(Principal principal, List<Operation> operations, Supplier<Problem> refusal) {
-        return Optional.of(imports.offers(principal, operations)).filter(all -> !all.isEmpty()).map(all -> offering(all, refusal.get()));
+    public Optional<ProblemException> offering(
+            Principal principal, List<Operation> operations, Supplier<Problem> refusal) {
+        return Optional.of(imports.offers(principal, operations))
+                .filter(all -> !all.isEmpty())
+                .map(all -> offering(all, refusal.get()));
     }
 
     static ProblemException offering(List<Import> all, Problem refusal) {
@@ -139,11 +155,17 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
             ((ObjectNode) violation).put("message", message.substring(0, WaiverHint.indexIn(message)));
         });
         List<ApiImportableDto> places = all.stream()
-                .flatMap(one -> one.places().stream().map(place -> new ApiImportableDto(one.target().value(), place.toString())))
+                .flatMap(one -> one.places().stream()
+                        .map(place -> new ApiImportableDto(one.target().value(), place.toString())))
                 .toList();
-        return new ProblemException(
-                new Problem(refusal.status(), refusal.type(), refusal.title(), offer(all), refusal.members(), refusal.retryAfter())
-                        .with("importable", places));
+        return new ProblemException(new Problem(
+                        refusal.status(),
+                        refusal.type(),
+                        refusal.title(),
+                        offer(all),
+                        refusal.members(),
+                        refusal.retryAfter())
+                .with("importable", places));
     }
 
     static String offer(List<Import> all) {
@@ -158,8 +180,9 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
         return places.getFirst() + " " + predicate
                 + (places.size() == 1
                         ? ""
-                        : "; the same holds for " + (places.size() <= NAMED_MAX
-                                ? String.join(" and ", places.subList(1, places.size()))
-                                : places.size() - 1 + " more"));
+                        : "; the same holds for "
+                                + (places.size() <= NAMED_MAX
+                                        ? String.join(" and ", places.subList(1, places.size()))
+                                        : places.size() - 1 + " more"));
     }
 }

@@ -153,8 +153,13 @@ public record TransactionJson(Backends backends, PastService past) {
         String path = edit.path().toString();
         return switch (edit) {
             case Edit.Put put ->
-                new ApiEditDto(path).withBefore(raw(put.before())).withAfter(raw(put.json())).withService(nullIfFalse(isOfService)).withEntries(EntryEdits.of(put));
-            case Edit.Delete delete -> new ApiEditDto(path).withBefore(raw(delete.before())).withService(nullIfFalse(isOfService));
+                new ApiEditDto(path)
+                        .withBefore(raw(put.before()))
+                        .withAfter(raw(put.json()))
+                        .withService(nullIfFalse(isOfService))
+                        .withEntries(EntryEdits.of(put));
+            case Edit.Delete delete ->
+                new ApiEditDto(path).withBefore(raw(delete.before())).withService(nullIfFalse(isOfService));
         };
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.google.common.collect.Sets;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.OperationsDigest;
 import dev.trimtab.core.target.Selector;
@@ -15,7 +16,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.engine.tree.ListPosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,9 +46,12 @@ public record TransactionRequest(
         NavigableMap<Integer, List<String>> mistakes,
         Map<TargetId, Revision> expected,
         String comment,
-        boolean isExpanded, List<String> warnings, Set<Integer> importing) {
+        boolean isExpanded,
+        List<String> warnings,
+        Set<Integer> importing) {
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment");
-    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
+    private static final Set<String> OPERATION_MEMBERS =
+            Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
 
     /**
      * Reads a body.
@@ -74,7 +77,7 @@ public record TransactionRequest(
         boolean isExpanded = false;
         NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
         Set<Integer> importing = new HashSet<>();
- int number = 0;
+        int number = 0;
         for (JsonNode json : list) {
             number++;
             List<String> wrong = unknown(json, OPERATION_MEMBERS);
@@ -106,7 +109,13 @@ public record TransactionRequest(
             warnings.addAll(0, expansion.warnings());
         }
         var request = new TransactionRequest(
-                operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings, importing);
+                operations,
+                mistakes,
+                revisions(body.path("revisions")),
+                comment(body),
+                isExpanded,
+                warnings,
+                importing);
         if (body.has("matched")
                 && mistakes.isEmpty()
                 && !body.path("matched").asText().equals(request.matched())) {
@@ -127,7 +136,9 @@ public record TransactionRequest(
             }
         }
         if (!unmatched.isEmpty()) {
-            String sentence = operation.path() + (operation instanceof Operation.Values ? " matches no configured leaf-list" : " matches no entry") + " in target " + unmatched.getFirst()
+            String sentence = operation.path()
+                    + (operation instanceof Operation.Values ? " matches no configured leaf-list" : " matches no entry")
+                    + " in target " + unmatched.getFirst()
                     + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : "");
             if (all.isEmpty()) {
                 throw new Failure.NotFound(sentence).asException();
@@ -203,10 +214,11 @@ public record TransactionRequest(
             case "update" -> new Operation.Update(target, path, value);
             case "replace" -> new Operation.Replace(target, path, value);
             case "delete" -> new Operation.Delete(target, path);
- case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
- case "move" -> move(target, path, json, wrong);
+            case "add", "remove" -> new Operation.Values(target, path, value, kind.equals("remove"));
+            case "move" -> move(target, path, json, wrong);
             default -> {
-                wrong.add("'operation' is '" + kind + "', not create, update, replace, delete, add, remove, move or allocate");
+                wrong.add("'operation' is '" + kind
+                        + "', not create, update, replace, delete, add, remove, move or allocate");
                 yield null;
             }
         };
@@ -220,7 +232,10 @@ public record TransactionRequest(
         if (operation.value() == null || operation instanceof Operation.Values) {
             wrong.add("'insert' and 'point' are for an entry of a list that is created, updated, replaced or moved");
         }
-        return Stream.concat(Stream.of(operation), Stream.ofNullable(move(operation.target(), operation.path(), json, wrong))).toList();
+        return Stream.concat(
+                        Stream.of(operation),
+                        Stream.ofNullable(move(operation.target(), operation.path(), json, wrong)))
+                .toList();
     }
 
     private static @Nullable Operation move(TargetId target, Path path, JsonNode json, List<String> wrong) {

@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.transaction;
 
-import dev.trimtab.api.rest.http.Problem;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import com.google.common.collect.Streams;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
+import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
@@ -61,25 +61,33 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
             options = options.commented(request.comment());
         }
         ImportFirst.Tried made = commit(changes, call.principal(), drafts, request, options, options.dryRun());
-CommitResult result = made.result();
-ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
+        CommitResult result = made.result();
+        ApiChangeDto answer = changes.outcome(
+                call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
             answer = changes.grouped(answer).withMatched(request.matched());
         }
         if (compares) {
             answer = answer.withDrift(changes.drift(call.principal(), request.all(), result));
         }
-        List<String> warnings = Streams.concat(request.warnings().stream(), answer.warningsOrEmpty().stream(), idleDeletes(call.principal(), request, result).stream()).toList();
+        List<String> warnings = Streams.concat(
+                        request.warnings().stream(),
+                        answer.warningsOrEmpty().stream(),
+                        idleDeletes(call.principal(), request, result).stream())
+                .toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
     }
 
     /** A delete of what only a device has is no error, and deletes nothing. */
     private Optional<String> idleDeletes(Principal principal, TransactionRequest request, CommitResult result) {
         List<Operation> idle = request.all().stream()
-                .filter(one -> one instanceof Operation.Delete && !result.targets().containsKey(one.target()))
+                .filter(one ->
+                        one instanceof Operation.Delete && !result.targets().containsKey(one.target()))
                 .filter(request.imports().negate())
                 .toList();
-        return Optional.of(changes.importFirst().imports().offers(principal, idle)).filter(all -> !all.isEmpty()).map(ImportFirst::offer);
+        return Optional.of(changes.importFirst().imports().offers(principal, idle))
+                .filter(all -> !all.isEmpty())
+                .map(ImportFirst::offer);
     }
 
     /** A request, and what a dry run of it has led to; {@code needsImport} if that has assumed an import. */
@@ -101,8 +109,14 @@ ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, optio
                 Media.ofBody(call.ctx()).strict(),
                 changes::checkCount,
                 changes.expansion(call.principal()));
-        ImportFirst.Tried made = commit(changes, call.principal(), List.of(), request, changes.options(call).forDryRun(), assumesImport);
- return new Tried(request, made.result(), !made.imported().isEmpty());
+        ImportFirst.Tried made = commit(
+                changes,
+                call.principal(),
+                List.of(),
+                request,
+                changes.options(call).forDryRun(),
+                assumesImport);
+        return new Tried(request, made.result(), !made.imported().isEmpty());
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -118,7 +132,13 @@ ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, optio
         return sets.require(principal, id).operations();
     }
 
-    private static ImportFirst.Tried commit( Changes changes, Principal principal, List<Operation> drafts, TransactionRequest request, WriteOptions options, boolean assumesImport) {
+    private static ImportFirst.Tried commit(
+            Changes changes,
+            Principal principal,
+            List<Operation> drafts,
+            TransactionRequest request,
+            WriteOptions options,
+            boolean assumesImport) {
         List<Operation> operations = new ArrayList<>(drafts);
         operations.addAll(request.all());
         var change = new Changes.Request(principal, operations, request.expected(), options);
@@ -130,19 +150,22 @@ ApiChangeDto answer = changes.outcome( call.ctx(), call.principal(), made, optio
         } catch (MistakesException e) {
             Problem problem = problem(request, e.failure(), withoutNumbersOf(drafts, e.mistakes()));
             Set<TargetId> refused = e.mistakes().stream().map(Mistake::target).collect(Collectors.toSet());
- List<Operation> invalid = e.failure() instanceof Failure.Invalid
+            List<Operation> invalid = e.failure() instanceof Failure.Invalid
                     ? request.all().stream()
                             .filter(request.imports().negate().and(one -> !PriorImports.isRelative(one)))
                             .filter(one -> refused.contains(one.target()))
                             .toList()
                     : List.of();
-            throw changes.importFirst().offering(principal, invalid, () -> problem).orElseGet(() -> new ProblemException(problem));
+            throw changes.importFirst()
+                    .offering(principal, invalid, () -> problem)
+                    .orElseGet(() -> new ProblemException(problem));
         }
         throw refusal(request, MALFORMED, List.of());
     }
 
     /** A request that is sent again has made its imports. */
-    private static ImportFirst.Tried commit(Changes changes, Changes.Request change, Predicate<Operation> imports, boolean assumesImport) {
+    private static ImportFirst.Tried commit(
+            Changes changes, Changes.Request change, Predicate<Operation> imports, boolean assumesImport) {
         ImportFirst first = changes.importFirst();
         List<PriorImports.Import> needed = first.imports().of(change.principal(), change.operations(), imports);
         if (needed.isEmpty() || changes.isKeyUsed(change.principal(), change.options())) {

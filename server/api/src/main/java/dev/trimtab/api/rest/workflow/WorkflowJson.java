@@ -153,6 +153,8 @@ public final class WorkflowJson {
     }
 
     private static OperationDto operation(Effect.Write write) {
-        return new OperationDto(write.operation(), write.path()).withTarget(write.target()).withValue(write.value());
+        return new OperationDto(write.operation(), write.path())
+                .withTarget(write.target())
+                .withValue(write.value());
     }
 }

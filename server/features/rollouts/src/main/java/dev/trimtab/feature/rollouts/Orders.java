@@ -14,10 +14,10 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.ListPosition;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.tree.ListPosition;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
@@ -63,9 +63,16 @@ record Orders(Kernel kernel, Subjects subjects) {
                     .map(operation -> operation.target().value())
                     .filter(members::contains)
                     .collect(Collectors.toSet());
-            BiConsumer<String, @Nullable String> add = (kind, value) -> all.add(new Order.Operation(kind, one.path("path").asText(), value, targets.equals(members) ? Set.of() : targets, one.path("selector").textValue()));
+            BiConsumer<String, @Nullable String> add = (kind, value) -> all.add(new Order.Operation(
+                    kind,
+                    one.path("path").asText(),
+                    value,
+                    targets.equals(members) ? Set.of() : targets,
+                    one.path("selector").textValue()));
             if (!targets.isEmpty() && !one.path("operation").asText().equals("move")) {
-                add.accept(one.path("operation").asText(), one.has("value") ? one.path("value").toString() : null);
+                add.accept(
+                        one.path("operation").asText(),
+                        one.has("value") ? one.path("value").toString() : null);
             }
             if (!targets.isEmpty() && one.has("insert")) {
                 add.accept("move", ListPosition.of(one).json());

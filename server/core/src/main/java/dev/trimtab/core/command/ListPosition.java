@@ -1,4 +1,4 @@
-package dev.trimtab.engine.tree;
+package dev.trimtab.core.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +12,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeDraft;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
@@ -45,7 +46,9 @@ public record ListPosition(Insert insert, String point) {
     public ListPosition {
         if (point.isEmpty() == (insert == Insert.BEFORE || insert == Insert.AFTER)) {
             throw new IllegalArgumentException("'insert' is " + insert.word() + ", which "
-                    + (point.isEmpty() ? "needs a 'point': the key or the path of the other entry" : "takes no 'point'"));
+                    + (point.isEmpty()
+                            ? "needs a 'point': the key or the path of the other entry"
+                            : "takes no 'point'"));
         }
     }
 
@@ -55,8 +58,9 @@ public record ListPosition(Insert insert, String point) {
         Insert insert = Stream.of(Insert.values())
                 .filter(one -> one.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'insert' is "
-                        + (word.isEmpty() ? "missing; it is" : "'" + word + "', not") + " first, last, before or after"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'insert' is " + (word.isEmpty() ? "missing; it is" : "'" + word + "', not")
+                                + " first, last, before or after"));
         if (json.path("point").isContainerNode()) {
             throw new IllegalArgumentException("'point' is no text");
         }
@@ -83,9 +87,10 @@ public record ListPosition(Insert insert, String point) {
         if (!entry.isEntry() || !entry.schema().orderedByUser()) {
             throw malformed(
                     path,
-                    path + (entry.isEntry()
-                            ? " has no position, since its list is ordered by the system"
-                            : " is no entry of a list; only an entry with its keys can be inserted or moved"));
+                    path
+                            + (entry.isEntry()
+                                    ? " has no position, since its list is ordered by the system"
+                                    : " is no entry of a list; only an entry with its keys can be inserted or moved"));
         }
         if (point.isEmpty()) {
             return null;
@@ -115,7 +120,8 @@ public record ListPosition(Insert insert, String point) {
                         (one, other) -> one.name().equals(other.name())
                                 && one.keys().entrySet().stream()
                                         .allMatch(key -> key.getValue().equals(PathElement.ANY)
-                                                || key.getValue().equals(other.keys().get(key.getKey()))))
+                                                || key.getValue()
+                                                        .equals(other.keys().get(key.getKey()))))
                 .allMatch(Boolean::booleanValue);
     }
 
