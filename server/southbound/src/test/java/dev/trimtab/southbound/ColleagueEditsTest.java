@@ -188,11 +188,7 @@ class ColleagueEditsTest {
 
     private List<BackendPreview.Conflict> conflicts(Operation operation) {
         CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation)));
-        return router
-                .southbound
-                .previews(
-                        ConfiguredRouter.ROUTER, requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER)))
-                .stream()
+        return router.previews(requireNonNull(dryRun.targets().get(ConfiguredRouter.ROUTER))).stream()
                 .flatMap(preview -> preview.conflicts().stream())
                 .toList();
     }

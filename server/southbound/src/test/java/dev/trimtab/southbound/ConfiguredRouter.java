@@ -230,8 +230,12 @@ final class ConfiguredRouter implements AutoCloseable {
         return preview(server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation))));
     }
 
+    List<BackendPreview> previews(TargetChange change) {
+        return southbound.previews(change, server.targets().require(ROUTER).snapshot());
+    }
+
     String preview(CommitResult dryRun) {
-        return southbound.previews(ROUTER, requireNonNull(dryRun.targets().get(ROUTER))).stream()
+        return previews(requireNonNull(dryRun.targets().get(ROUTER))).stream()
                 .map(BackendPreview::text)
                 .collect(Collectors.joining());
     }
@@ -269,8 +273,7 @@ final class ConfiguredRouter implements AutoCloseable {
                 .tryOut(new Command(TestServer.ADMIN, List.of(new Operation.Delete(ROUTER, Path.parse(path)))));
         TargetChange change = requireNonNull(dryRun.targets().get(ROUTER));
         var masked = VisibleEdits.of(MODELS.require(change.model()).model(), change.edits(), Visibility.MASKED);
-        return southbound
-                .previews(ROUTER, new TargetChange(change.model(), change.revision(), masked))
+        return previews(new TargetChange(change.model(), change.revision(), masked))
                 .toString();
     }
 }

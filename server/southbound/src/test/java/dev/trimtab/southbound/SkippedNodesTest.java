@@ -52,8 +52,7 @@ class SkippedNodesTest {
     private void assertRefused(Operation... operations) {
         List<String> sent = router.device().told();
         CommitResult dryRun = router.server.service().tryOut(new Command(TestServer.ADMIN, List.of(operations)));
-        assertThat(router.southbound.previews(
-                        ROUTER, requireNonNull(dryRun.targets().get(ROUTER))))
+        assertThat(router.previews(requireNonNull(dryRun.targets().get(ROUTER))))
                 .extracting(BackendPreview::outcome)
                 .containsExactly(BackendPreview.Outcome.REFUSED);
         CommitResult change = router.server.commit(operations);

@@ -12,7 +12,6 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
-import dev.trimtab.engine.tree.TreeDraft;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;

@@ -33,6 +33,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.Expansion;
