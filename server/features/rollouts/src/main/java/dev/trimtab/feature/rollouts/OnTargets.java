@@ -125,7 +125,8 @@ abstract class OnTargets implements Subject {
         return poll.backends().lastDrift(target).stream()
                 .flatMap(one -> one.drift().stream())
                 .flatMap(drift -> Stream.concat(drift.edits().stream(), drift.unfit().stream()))
-                .anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
+                .filter(edit -> !poll.order().merges(member, edit.path()))
+.anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
     }
 
     @Override

@@ -204,6 +204,17 @@ record Order(
                 .map(Path::parse);
     }
 
+    /** Whether it only adds and removes values of a leaf-list, so that the other values at a device stay. */
+    boolean merges(String member, Path list) {
+        List<Effect.Write> writes = writes(List.of(member)).stream()
+                .filter(write -> overlap(Path.parse(write.path()), list))
+                .toList();
+        return !writes.isEmpty()
+                && writes.stream()
+                        .allMatch(write -> Set.of("add", "remove").contains(write.operation())
+                                && Path.parse(write.path()).elements().size() == list.elements().size());
+    }
+
     /** The members that the selector of one of their operations no longer matches. */
     Set<String> deselected(Targets targets) {
         Map<String, Set<String>> matching = new HashMap<>();
