@@ -42,7 +42,7 @@ export class StartRollout {
   protected readonly someNames = someNames;
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   private readonly operations = computed(() =>
-    this.basket.changes().map(({ operation, target, path, value }) => ({ operation, target, path, value })),
+    this.basket.changes().map(({ operation, target, path, value }) => ({ operation, target, path, ...(operation === 'move' ? (value as object) : { value }) })),
   );
   protected readonly isOffered = computed(() => {
     const targets = new Set(this.operations().map(({ target }) => target));
