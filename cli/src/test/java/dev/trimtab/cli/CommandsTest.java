@@ -89,7 +89,9 @@ class CommandsTest {
 
     @Test
     void getPrintsLeavesForPeopleAndTheDocumentForPrograms() {
-        server.answer(data("GET", "content=config&depth=1&", GOLD), 200, "{\"arp\": 2, \"pdb\": 150}");
+        for (String order : List.of("", "ordered=true&")) {
+server.answer(data("GET", "content=config&depth=1&" + order, GOLD), 200, "{\"arp\": 2, \"pdb\": 150}");
+}
         String[] words = {"get", "--target", "acme", GOLD, "--content", "config", "--depth", "1", "-o", "table"};
 
         CommandRun table = place.run(words);
@@ -105,7 +107,7 @@ class CommandsTest {
     void pathIsSentAsItWasTyped(String path) {
         place.run("get", "--target", "acme", path);
 
-        assertThat(server.last().line()).isEqualTo(data("GET", "content=all&", path));
+        assertThat(server.last().line()).isEqualTo(data("GET", "content=all&ordered=true&", path));
     }
 
     @Test
@@ -481,7 +483,7 @@ class CommandsTest {
 
     @Test
     void targetsShowWhatTheServerObservesWhereTheCallerMaySeeIt() {
-        server.answer("GET /api/v1/targets", 200, """
+        server.answer("GET /api/v1/targets?sort=name", 200, """
             {"targets": [
               {"name": "acme", "model": "aether", "version": "2.1.0", "url": "/aether/v2.1.x/acme", "revision": 3},
               {"name": "system", "model": "system", "version": "1.0.0", "url": "/system/v1.0.x/system", "revision": 1}]}\

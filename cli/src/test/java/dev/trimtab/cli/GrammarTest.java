@@ -32,7 +32,7 @@ class GrammarTest {
     /** Labels of what the server has no list of, and of what is completed from the model. */
     private static final Set<String> NO_NAMES = Set.of(
             ("ACTION BITS COUNT DAYS DIR FIELD=VALUE FILE FILTER FOLDER FORM FROM HEADING=FIELD HOST HOST:PORT HOST[:PORT] INPUT KEY KEY=VALUE LEAVES MODULE OUTCOME PART"
-                            + " PATH POOL PORT QUIRK SECONDS SELECTOR SIZES SEVERITY SOURCE STATES STATUS TEXT TIME TO URL VALUE WHY")
+                            + " PATH POOL PORT QUIRK SECONDS SELECTOR SIZES SEVERITY SOURCE STATES STATUS TEXT TIME TO URL VALUE WHY ENTRY PERCENT WHAT WHERE")
                     .split(" ", -1));
 
     /** Numbers, new names, and names that are needed before a login or that only files know. */
