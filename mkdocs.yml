@@ -52,6 +52,7 @@ nav:
           - how-to/use-the-command-line.md
           - how-to/change-many-objects.md
           - how-to/confirm-a-change.md
+          - how-to/verify-a-change.md
           - how-to/roll-out-a-change.md
           - how-to/keep-configuration-in-git.md
           - how-to/recover-from-git.md

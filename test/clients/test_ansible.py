@@ -44,6 +44,9 @@ class AnsibleTest(unittest.TestCase):
     def test_small_edits(self):
         self.shell(f"ansible-playbook '{HERE}/small-edits.yml' --diff")
 
+    def test_verify(self):
+        self.shell(f"ansible-playbook '{HERE}/verify.yml'")
+
     def test_drift(self):
         self.shell(f"ansible-playbook '{HERE}/drift.yml' --diff")
 

@@ -71,11 +71,14 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
   await button(page, 'Set it in 2 entries').click();
   await button(page, 'Roll out in waves').click();
   await page.getByText('Wave 2: north-').waitFor();
+  await page.getByText('New logins: 2').waitFor();
+  await page.getByLabel('Let it settle for').selectOption('5 seconds');
   await look(portal, page, 'routers waves');
   await button(page, 'Start the rollout').click();
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
   await page.getByRole('link', { name: /Wave 1 of 2: MTU 1400 → 9000 on interface 1\/1 of 2 targets/ }).waitFor();
+  await page.getByRole('row', { name: /New logins 1 1/ }).waitFor();
   await look(portal, page, 'routers rollout');
 
   assert.ok(clicks <= 12, `${clicks} clicks`);

@@ -76,3 +76,24 @@ it('puts a rule before another', async () => {
 
   assert.match(JSON.stringify(await data('/acl')), /"ssh".*"dns".*"deny-all"/);
 });
+
+it('verifies a change, and shows why it was undone', async test => {
+  const rule = '/system/v1.0.x/system/system/alarms/compliance-rule/small';
+  await portal.request('PUT', rule, { selector: 'trimtab/model=small', path: '/acl/rule', filter: 'port = 23' });
+  test.after(() => portal.request('DELETE', rule));
+  const { id } = await portal.request('POST', '/api/v1/change-sets', {});
+  const operations = [{ operation: 'update', target: 'small-1', path: '/acl/rule[name=telnet]', value: { action: 'permit', port: 23 } }];
+  await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations });
+  const page = await portal.signedIn('changes');
+  await button(page, 'Verify it').click();
+  await page.getByLabel('Let it settle for').selectOption('5 seconds');
+  await page.getByText('New logins: 1').waitFor();
+  await look(portal, page, 'small-edits verify');
+  await button(page, 'Make and verify the change').click();
+  await page.getByText('undone, and recovered').waitFor();
+  await look(portal, page, 'small-edits undone');
+
+  await page.locator('tt-rollout-change a').first().click();
+  await page.getByRole('link', { name: 'Its rollout' }).waitFor();
+  await page.getByRole('row', { name: /lost small-1 telnet Compliance rule small none violated none/ }).waitFor();
+});

@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 import time
 
-from . import _drift
+from . import _drift, _verify
 from ._earlier import Earlier
 from ._module import Json, Module, TaskError, given, summary
 from ._nodes import RefusedError
@@ -58,7 +58,7 @@ def _body(module: Module) -> Json:
         raise TaskError("undo_if_refused needs a wait, and cannot be used with propose")
     if params["drift"] == "correct" and (params["propose"] or params["no_overwrite"]):
         raise TaskError("drift: correct overwrites the backend, so it cannot be used with propose or no_overwrite")
-    return {"operations": operations_of(params)} | given(params, "comment")
+    return {"operations": operations_of(params)} | given(params, "comment") | _verify.member(params)
 
 
 def _dry_run(module: Module, body: Json, compare: bool = False) -> Json:
@@ -131,6 +131,9 @@ def _commit(module: Module, body: Json, preview: Json, findings: list[Json]) -> 
         elif is_refused:
             module.warn("an earlier transaction was refused, which this task does not undo; use trimtab undo")
         raise
+    if "rollout" in answer:
+        _verify.follow(module, answer["rollout"])
+        return True
     module.result["changed"] |= answer["changed"]
     answer = module.secrets.mask(answer)
     module.result |= given(answer, "transaction", "targets") | {"allocated": answer.get("allocated", [])}

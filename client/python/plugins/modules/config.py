@@ -102,6 +102,25 @@ options:
     description: Commits nothing, and files a proposal for a person to review. The task does not fail for that.
     type: bool
     default: false
+  verify:
+    description:
+      - Undoes the change, and fails, unless all that worked before still works. V({}) takes the defaults.
+      - The task waits until that is decided. It cannot be used with O(propose) or O(undo_if_refused).
+    type: dict
+    suboptions:
+      settle:
+        description: The seconds between the arrival of the change and the comparison. The server's default is 30.
+        type: int
+      watch:
+        description: A selector of further targets to compare.
+        type: str
+      expect_loss:
+        description: What may stop working. Each is a path, an alarm's type, a compliance rule, or V(login).
+        type: list
+        elements: str
+      max_loss:
+        description: The percentage of a site's phones that may leave. The server's default is 10.
+        type: int
   earlier_tasks:
     description: Not for playbooks. With C(--check), the collection passes the arguments of earlier tasks here.
     type: list
@@ -160,6 +179,10 @@ effects:
   description: What the change does that an undo cannot repair.
   returned: when the operations are valid
   type: list
+verification:
+  description: Its C(outcome), and the C(totals) and C(differences) before the change, after it, and after the undo.
+  returned: when a change with O(verify) has been committed
+  type: dict
 violations:
   description: Each rule that the change would break, with its path.
   returned: when the operations are invalid
@@ -191,6 +214,12 @@ def main() -> None:
         "import": {"type": "bool"},
         **where,
     }
+    verify = {
+        "settle": {"type": "int"},
+        "watch": {"type": "str"},
+        "expect_loss": {"type": "list", "elements": "str"},
+        "max_loss": {"type": "int"},
+    }
     options = {
         "operations": {
             "type": "list",
@@ -202,6 +231,7 @@ def main() -> None:
         "state": {"choices": ["present", "absent"], "default": "present"},
         "drift": {"choices": ["report", "correct", "ignore"], "default": "report"},
         "earlier_tasks": {"type": "list", "elements": "dict", "default": []},
+        "verify": {"type": "dict", "options": verify},
         "comment": {"type": "str"},
         "wait": {"type": "int", "default": 60},
         "undo_if_refused": {"type": "bool", "default": False},

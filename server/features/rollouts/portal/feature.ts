@@ -16,6 +16,7 @@ export const FEATURE: Extension = {
   targetViews: [{ name: 'Rollouts', icon: 'steps', route: ['rollouts'] }],
   cards: [
     { slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) },
+    { slot: 'transaction', load: () => import('./transaction-verification').then(m => m.TransactionVerification) },
     { slot: 'commit', load: () => import('./start-rollout').then(m => m.StartRollout) },
   ],
 };

@@ -17,6 +17,7 @@ import { linkOf, STANDING, statusOf, WAVE } from './words';
 import { MessagePipe } from '@portal/ui/message-pipe';
 import { RolloutChange } from './rollout-change';
 import { UndoRollout } from './undo-rollout';
+import { VerificationTable } from './verification';
 
 /** No event tells how a cluster stands. */
 const PACE = 1000;
@@ -26,7 +27,7 @@ const CLUSTERS_MAX = 50;
 /** One rollout with its waves, live. */
 @Component({
   selector: 'tt-rollout',
-  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, UndoRollout],
+  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, UndoRollout, VerificationTable],
   templateUrl: './rollout.html',
   styles: `
     .card,

@@ -7,6 +7,9 @@ import { Operation } from '@portal/api/change-sets';
 export type Rollout = components['schemas']['Rollout'];
 export type Wave = components['schemas']['RolloutWave'];
 export type Standing = components['schemas']['RolloutCluster']['standing'];
+export type Verification = components['schemas']['Verification'];
+/** A transaction's body, without its comment. */
+export type Wanted = Pick<BodyOf<'/api/v1/transactions', 'post'>, 'verify'> & { operations: Operation[] };
 type Pace = Partial<Record<'policy' | 'waves', string>>;
 
 /** New versions on their way over clusters, wave by wave. */
@@ -33,12 +36,21 @@ export class Rollouts {
     return this.http.post(url('/api/v1/rollouts'), wanted);
   }
 
-  previewChange(operations: Operation[], pace: Pace): Promise<AnswerOf<'/api/v1/rollouts/changes/preview', 'post'>> {
-    return this.http.post(url('/api/v1/rollouts/changes/preview'), { operations }, pace);
+  previewChange(wanted: Wanted, pace: Pace): Promise<AnswerOf<'/api/v1/rollouts/changes/preview', 'post'>> {
+    return this.http.post(url('/api/v1/rollouts/changes/preview'), wanted, pace);
   }
 
-  startChange(operations: Operation[], comment: string, pace: Pace): Promise<Rollout> {
-    return this.http.post(url('/api/v1/rollouts/changes'), { operations, comment }, pace);
+  startChange(wanted: Wanted, comment: string, pace: Pace): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/changes'), { ...wanted, comment }, pace);
+  }
+
+  /** Makes a verified transaction, or a dry run of it. */
+  verify(wanted: Wanted, comment: string, isDryRun: boolean): Promise<components['schemas']['ApiChange']> {
+    return this.http.post(url('/api/v1/transactions'), { ...wanted, comment }, { 'dry-run': isDryRun });
+  }
+
+  verification(index: number, signal?: AbortSignal): Promise<Verification> {
+    return this.http.get(url('/api/v1/transactions/{index}/verification', { index }), undefined, signal);
   }
 
   previewUndo(id: string): Promise<AnswerOf<'/api/v1/rollouts/{id}/undo/preview', 'post'>> {

@@ -10,10 +10,14 @@ import { writeAccess } from '@portal/ui/access';
 import { Attempt } from '@portal/ui/attempt';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { Rollouts } from './rollouts-api';
+import { Verify, VerifyOptions } from './verify-options';
+import { Problem } from '@portal/api/problem';
+import { MessagePipe } from '@portal/ui/message-pipe';
 import { linkOf } from './words';
 import { MASK } from '@portal/model/values';
 
 const POLICIES = parsePath('/system/rollouts/policy');
+const UNVERIFIABLE = 'cannot be verified';
 /** By the sizes that the server takes. */
 const WAVES = [
   { sizes: '1', text: 'One target, then the rest' },
@@ -23,10 +27,10 @@ const WAVES = [
   { sizes: Array(9).fill('10%').join(), text: 'Ten tenths' },
 ];
 
-/** Sends the basket to its targets in waves, after a preview of the waves. */
+/** Sends the basket to its targets with a verification or in waves, after a preview. */
 @Component({
   selector: 'tt-start-rollout',
-  imports: [ProblemNote],
+  imports: [MessagePipe, ProblemNote, VerifyOptions],
   templateUrl: './start-rollout.html',
   styles: ':host { display: contents; } .row { justify-content: flex-end; } li, p { overflow-wrap: anywhere; }',
 })
@@ -44,31 +48,59 @@ export class StartRollout {
   private readonly operations = computed(() =>
     this.basket.changes().map(({ operation, target, path, value }) => ({ operation, target, path, ...(operation === 'move' ? (value as object) : { value }) })),
   );
-  protected readonly isOffered = computed(() => {
-    const targets = new Set(this.operations().map(({ target }) => target));
-    return this.write() === 'all' && targets.size > 1 && !targets.has(SYSTEM);
-  });
+  private readonly targets = computed(() => new Set(this.operations().map(({ target }) => target)));
+  protected readonly isOffered = computed(() => this.targets().size > 0 && !this.targets().has(SYSTEM));
+  protected readonly offersWaves = computed(() => this.write() === 'all' && this.targets().size > 1);
   /** The server masks the secrets of a change set, so they cannot be sent on. */
   protected readonly hasSecret = computed(() => JSON.stringify(this.operations()).includes(MASK));
-  protected readonly isOpen = signal(false);
+  protected readonly way = signal<'verify' | 'waves' | undefined>(undefined);
   protected readonly policy = signal<string | undefined>(undefined);
   protected readonly choices = WAVES;
   protected readonly waves = signal<string | undefined>(undefined);
+  protected readonly verifiesWaves = signal(true);
+  protected readonly options = signal<Verify>({});
+  /** Why the waves cannot be verified; they can still go out without that. */
+  protected readonly obstacle = signal('');
   private readonly pace = computed(() => ({ policy: this.policy(), waves: this.waves() }));
+  private readonly wanted = computed(() => ({
+    operations: this.operations(),
+    verify: this.way() === 'verify' || this.verifiesWaves() ? this.options() : undefined,
+  }));
   protected readonly policies = resource({
-    params: () => this.isOpen() || undefined,
+    params: () => this.way() === 'waves' || undefined,
     loader: async () => (await this.configurations.list<{ name: string }>(SYSTEM, POLICIES, { fields: 'name' })).entries,
   });
   protected readonly plan = resource({
-    params: () =>
-      this.isOpen() && this.isOffered() && !this.hasSecret() ? { operations: this.operations(), pace: this.pace() } : undefined,
-    loader: ({ params }) => this.api.previewChange(params.operations, params.pace),
+    params: () => (this.way() && this.isOffered() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined),
+    loader: async ({ params: { way, wanted, pace } }) => {
+      if (way === 'verify') {
+        const { changed, watched, unwatched, warnings } = await this.api.verify(wanted, '', true);
+        return { waves: [], isEmpty: !changed, watched, unwatched, warnings };
+      }
+      try {
+        const planned = await this.api.previewChange(wanted, pace);
+        return { ...planned, isEmpty: !planned.waves.length };
+      } catch (error) {
+        const { message } = Problem.from(error);
+        if (!wanted.verify || !message.includes(UNVERIFIABLE)) throw error;
+        this.obstacle.set(message);
+        this.verifiesWaves.set(false);
+        return undefined;
+      }
+    },
   });
+
+  protected toggle(way: 'verify' | 'waves'): void {
+    this.way.update(open => (open === way ? undefined : way));
+  }
 
   protected async start(): Promise<void> {
     await this.attempt().run(async () => {
-      const rollout = await this.api.startChange(this.operations(), this.comment(), this.pace());
-      await this.basket.discard().finally(() => this.router.navigate(linkOf(rollout)));
+      const id =
+        this.way() === 'verify'
+          ? (await this.api.verify(this.wanted(), this.comment(), false)).rollout
+          : (await this.api.startChange(this.wanted(), this.comment(), this.pace())).id;
+      await this.basket.discard().finally(() => id && this.router.navigate(linkOf({ target: SYSTEM, id })));
     });
   }
 }

@@ -1,4 +1,4 @@
-import { Rollout, Standing, Wave } from './rollouts-api';
+import { Rollout, Standing, Verification, Wave } from './rollouts-api';
 import { Tone } from '@portal/ui/pill';
 import { SYSTEM } from '@portal/api/targets';
 
@@ -56,4 +56,20 @@ export const STANDING: Record<Standing, Word> = {
   absent: { tone: 'waiting', text: 'skipped: absent' },
   'rolled-back': { tone: 'neutral', text: 'rolled back' },
   replaced: { tone: 'neutral', text: 'changed by others' },
+};
+
+export const OUTCOME: Record<Verification['outcome'], Word> = {
+  passed: { tone: 'good', text: 'passed' },
+  failed: { tone: 'bad', text: 'failed' },
+  recovered: { tone: 'waiting', text: 'undone, and recovered' },
+  'not-recovered': { tone: 'bad', text: 'undone, and not recovered' },
+};
+
+export const VERDICT: Record<Verification['differences'][number]['verdict'], Word> = {
+  lost: { tone: 'bad', text: 'lost' },
+  unknown: { tone: 'bad', text: 'unknown' },
+  expected: { tone: 'neutral', text: 'expected' },
+  'switched-off': { tone: 'neutral', text: 'switched off' },
+  deleted: { tone: 'neutral', text: 'deleted' },
+  tolerated: { tone: 'neutral', text: 'tolerated' },
 };

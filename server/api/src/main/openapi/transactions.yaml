@@ -297,6 +297,22 @@ components:
           additionalProperties: {type: integer, format: int64, minimum: 0}
         comment: {type: string, description: Why.}
         matched: {type: string, description: The value of `matched` from a dry run. The transaction is refused if its selectors and wildcards now match something else.}
+        verify:
+          x-record: VerifyOptions
+          type: object
+          additionalProperties: false
+          description: >-
+            Undoes the change unless all that worked before still works. A transaction is then answered with 202 and `rollout`, which tells
+            the outcome. A rollout compares after each wave. Not for change sets.
+          properties:
+            settle: {type: integer, minimum: 1, maximum: 3600, description: 'The seconds between the arrival of the change and the comparison; 30 by default.'}
+            watch: {type: string, description: A selector of further targets to compare.}
+            expect-loss:
+              type: array
+              maxItems: 100
+              items: {type: string, maxLength: 1024}
+              description: What may stop working. Each is a path, the type of an alarm, the name of a compliance rule, or `login`.
+            max-loss: {type: integer, minimum: 0, maximum: 100, description: 'The percentage that may be lost of entries that come and go, such as the phones of a site; 10 by default.'}
     Difference:
       type: object
       required: [target, from, to, edits]

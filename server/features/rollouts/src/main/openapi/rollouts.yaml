@@ -110,6 +110,8 @@ paths:
                 properties:
                   waves: {type: array, items: {$ref: '#/components/schemas/PlannedWave'}}
                   warnings: {type: array, items: {type: string}}
+                  watched: {type: array, items: {type: string}, description: 'With the health check: what works now, and has to work after each wave.'}
+                  unwatched: {type: array, items: {type: string}, description: 'With the health check: what cannot be compared, and why.'}
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/Invalid'}
@@ -238,9 +240,66 @@ paths:
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/transactions/{index}/verification:
+    parameters:
+      - {name: index, in: path, required: true, description: Index of a transaction., schema: {type: integer, format: int64, minimum: 1}}
+    get:
+      operationId: getVerification
+      x-right: known
+      tags: [rollouts]
+      summary: Read what worked before and after a verified change
+      responses:
+        <<: *read-one
+        '200':
+          description: The comparison, as far as you may read its targets.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Verification'}}
 
 components:
   schemas:
+    Verification:
+      type: object
+      required: [transaction, rollout, outcome, totals, differences, unlisted, unwatched]
+      properties:
+        transaction: {type: integer, format: int64}
+        rollout: {type: string, description: The id of the rollout that has made it.}
+        outcome:
+          type: string
+          enum: [passed, failed, recovered, not-recovered]
+          description: The last two values are those after the undo.
+        totals:
+          type: array
+          description: How many of the things that worked before still work.
+          items:
+            title: VerifiedTotal
+            type: object
+            required: [what, before, after]
+            properties:
+              what: {type: string}
+              before: {type: integer}
+              after: {type: integer}
+              afterUndo: {type: integer}
+        differences:
+          type: array
+          description: Those that count come first.
+          items:
+            title: VerifiedDifference
+            type: object
+            required: [target, what, path, before, after, verdict, stillBroken]
+            properties:
+              target: {type: string}
+              what: {type: string}
+              path: {type: string}
+              before: {type: string}
+              after: {type: string}
+              afterUndo: {type: string}
+              verdict:
+                type: string
+                enum: [lost, unknown, expected, switched-off, deleted, tolerated]
+                description: The first two values undo the change.
+              stillBroken: {type: boolean}
+        unlisted: {type: boolean, description: 'Whether there are more differences: beyond the first 500, or at places that you may not read.'}
+        unwatched: {type: array, items: {type: string}}
     PlannedWave:
       type: object
       required: [name, targets]
@@ -292,6 +351,7 @@ components:
         waves: {type: array, items: {$ref: '#/components/schemas/RolloutWave'}, description: Not in a list of rollouts.}
         transactions: {type: array, items: {type: integer, format: int64}, description: 'Those of a change or a template, the oldest first. Not in a list of rollouts.'}
         warnings: {type: array, items: {type: string}, description: Only in the answer to the start of a change.}
+        verification: {$ref: '#/components/schemas/Verification'}
         undoes: {type: string, description: The id of the rollout that this one undoes.}
         undo:
           title: RolloutUndo

@@ -258,7 +258,7 @@ class CommandsTest {
 
     @Test
     void earlierRevisionIsRead() {
-        server.answer(data("GET", "content=all&", GOLD) + "&revision=3", 200, "{\"arp\": 2}");
+        server.answer(data("GET", "content=all&ordered=true&", GOLD) + "&revision=3", 200, "{\"arp\": 2}");
 
         assertThat(place.run("get", "-t", "acme", GOLD, "--revision", "3"))
                 .isEqualTo(new CommandRun(0, "arp  2\n", ""));

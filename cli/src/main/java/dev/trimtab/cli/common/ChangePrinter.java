@@ -44,6 +44,9 @@ public final class ChangePrinter {
                         ChangeText.previews(change.previewsOrEmpty()),
                         ChangeText.objections(change.objectionsOrEmpty()),
                         ChangeText.notInEffect(change.notInEffectOrEmpty()),
+                        ChangeText.watched(change.watchedOrEmpty(), change.unwatchedOrEmpty()).stream()
+                                .map(line -> new ChangeText.Line(ChangeText.Kind.OTHER, line))
+                                .toList(),
                         ChangeText.effects(change.effectsOrEmpty()))
                 .flatMap(List::stream)
                 .map(this::coloured)

@@ -14,6 +14,10 @@ public final class ExitCode {
 
     /** Of {@code plan --exit-code} with changes, of {@code status} with alarms, and of a change that a device has otherwise. */
     public static final int DIFFERENT = 4;
+    /** A verified change has broken something, and is undone. */
+    public static final int UNDONE = 5;
+    /** The same, but not everything works again. */
+    public static final int NOT_RECOVERED = 6;
 
     public static final Map<String, String> MEANINGS = meanings();
 
@@ -30,6 +34,8 @@ public final class ExitCode {
         meanings.put(
                 " " + DIFFERENT,
                 "status found alarms, plan --exit-code found changes, or a device has different values after --wait");
+        meanings.put(" " + UNDONE, "a verified change was undone, and all works again");
+        meanings.put(" " + NOT_RECOVERED, "a verified change has failed, and not all works again");
         return Collections.unmodifiableMap(meanings);
     }
 }

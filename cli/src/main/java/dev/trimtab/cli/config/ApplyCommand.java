@@ -5,6 +5,7 @@ import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.RolloutOption;
+import dev.trimtab.cli.grammar.VerifyOption;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -79,6 +80,7 @@ public final class ApplyCommand implements Callable<Integer> {
     private final PlannedChange change;
 
     private final RolloutOption rollout = new RolloutOption();
+    private final VerifyOption verify = new VerifyOption();
     private final ImportOption imports = new ImportOption();
 
     public ApplyCommand(Terminal terminal) {
@@ -115,7 +117,8 @@ public final class ApplyCommand implements Callable<Integer> {
         try (ApiClient api = server.connect()) {
             ObjectNode body = transaction.body(api);
             return imports.offering(
-                    change, isImporting -> rollout.make(api, change, isImporting ? ImportOption.in(body) : body));
+                    change,
+                    isImporting -> rollout.make(api, change, verify, isImporting ? ImportOption.in(body) : body));
         }
     }
 
@@ -123,8 +126,9 @@ public final class ApplyCommand implements Callable<Integer> {
         if (!files.isEmpty() || !target.isEmpty() || !selector.isEmpty() || replace) {
             throw new WrongInputException("--plan cannot be used with --file, --target, --selector or --replace");
         }
-        if (rollout.isGiven(change.options())) {
-            throw new WrongInputException("a saved plan is one transaction, and cannot be used with --rollout");
+        if (rollout.isGiven(change.options()) || verify.isGiven(change.options())) {
+            throw new WrongInputException(
+                    "a saved plan is one transaction, and cannot be used with --rollout or --verify");
         }
         ApiRequest request = SavedPlan.request(terminal, file);
         try (ApiClient api = server.connect()) {

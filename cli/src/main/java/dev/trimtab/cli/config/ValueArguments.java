@@ -129,9 +129,9 @@ final class ValueArguments extends Arguments {
     }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
-    Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets, boolean isImporting) throws IOException {
+    Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets, boolean needsTransaction) throws IOException {
         boolean editsValues = !added.get().isEmpty() || !removed.get().isEmpty();
-        boolean isTransaction = isImporting
+        boolean isTransaction = needsTransaction
                 || editsValues
                 || isPlaced()
                 || targets.isSelector()

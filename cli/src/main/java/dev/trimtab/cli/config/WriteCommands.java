@@ -7,6 +7,7 @@ import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.RolloutOption;
+import dev.trimtab.cli.grammar.VerifyOption;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
@@ -36,7 +37,7 @@ public final class WriteCommands {
                 "'trimtab diff' previews a set, as --dry-run does.");
         var targets = set.targets();
         var value = set.options(new ValueArguments(set.terminal()));
-        changes(set, (api, isImporting) -> value.request(api, targets, isImporting));
+        changes(set, (api, needsTransaction) -> value.request(api, targets, needsTransaction));
     }
 
     public static void delete(Declaration delete) {
@@ -45,8 +46,8 @@ public final class WriteCommands {
         var path = delete.argument("PATH", "such as /site[site-id=a]/slice[slice-id=b]", ConfigPath.class);
         changes(
                 delete,
-                (_, isImporting) ->
-                        isImporting || targets.isSelector() || path.get().hasWildcard()
+                (_, needsTransaction) ->
+                        needsTransaction || targets.isSelector() || path.get().hasWildcard()
                                 ? transaction(
                                         targets,
                                         new OperationDto(
@@ -70,30 +71,31 @@ public final class WriteCommands {
                 .longerBy(PlannedChange.MANY_TARGETS);
     }
 
-    /** Makes the request of a change, which is a transaction if it is to import. */
+    /** Makes the request of a change, which has to be a transaction if it is to import or to be verified. */
     private interface Request {
-        Call<?, ?> get(ApiClient api, boolean isImporting) throws IOException;
+        Call<?, ?> get(ApiClient api, boolean needsTransaction) throws IOException;
     }
 
     private static void changes(Declaration command, Request request) {
         ImportOption imports = command.options(new ImportOption());
         PlannedChange change = command.options(new PlannedChange(command.terminal()));
         RolloutOption rollout = command.options(new RolloutOption());
+        VerifyOption verify = command.options(new VerifyOption());
         command.runs(api -> imports.offering(change, isImporting -> {
             boolean isInWaves = rollout.isGiven(change.options());
-            Call<?, ?> call = request.get(api, isImporting);
+            boolean isVerified = verify.isGiven(change.options());
+            Call<?, ?> call = request.get(api, isImporting || isVerified);
             boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
             if (isInWaves && !isTransaction) {
                 throw new WrongInputException("--rollout is for many targets; choose them with --selector");
             }
             ApiRequest sent = isImporting ? call.request().body(ImportOption.in(body(call.request()))) : call.request();
+            boolean isRollout = isInWaves || isVerified;
             if (isTransaction
-                    && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
-                return rollout.make(api, change, body(sent));
+                    && (change.canAsk() || (isRollout && change.options().dryRun()))) {
+                return rollout.make(api, change, verify, body(sent));
             }
-            return isInWaves
-                    ? RolloutOption.starter().change(api, body(sent), rollout.wanted(change.options(), change.output()))
-                    : change.send(api, sent);
+            return isRollout ? rollout.start(api, change, verify, body(sent)) : change.send(api, sent);
         }));
     }
 

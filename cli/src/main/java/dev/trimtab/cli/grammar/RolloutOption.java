@@ -44,6 +44,12 @@ public final class RolloutOption extends Arguments {
         /** Lines about the waves that a change would have. */
         List<String> preview(ApiClient api, JsonNode body, Wanted wanted);
 
+        /** Commits a transaction whose body has {@code verify}, and follows it. */
+        int verify(ApiClient api, JsonNode body, Wanted wanted);
+
+        /** Lines about the verification of a transaction; none if it has none. */
+        List<String> verification(ApiClient api, long transaction);
+
         int template(ApiClient api, String service, String template, Wanted wanted);
     }
 
@@ -81,30 +87,45 @@ public final class RolloutOption extends Arguments {
 
     public Wanted wanted(ChangeOptions options, ChangeOutput output) {
         return new Wanted(
-                policy.get().orElseThrow(), waves.get(), detaches.get(), options, output.format(), output.terminal());
+                policy.get().orElse(""), waves.get(), detaches.get(), options, output.format(), output.terminal());
     }
 
-    /** Makes a change in waves if the option is given, and otherwise as one transaction. */
-    public int make(ApiClient api, PlannedChange change, ObjectNode body) throws IOException {
-        if (policy.get().isPresent()
-                && isGiven(change.options())
-                && (change.canAsk() || change.options().dryRun())) {
+    /** Makes a change after showing its difference: in waves if the option is given, and otherwise as one transaction. */
+    public int make(ApiClient api, PlannedChange change, VerifyOption verify, ObjectNode body) throws IOException {
+        ChangeOptions options = change.options();
+        if (!isGiven(options) && !verify.isGiven(options)) {
+            return change.make(api, body);
+        }
+        if (isGiven(options) && (change.canAsk() || options.dryRun())) {
             starter()
-                    .preview(api, body, wanted(change.options(), change.output()))
+                    .preview(api, verify.in(body, options), wanted(options, change.output()))
                     .forEach(change.output().terminal().err()::println);
             change.output().terminal().err().flush();
         }
-        return isGiven(change.options())
-                ? change.make(
-                        api, body, planned -> starter().change(api, planned, wanted(change.options(), change.output())))
-                : change.make(api, body);
+        return change.make(
+                api,
+                isGiven(options) ? body : verify.in(body, options),
+                planned -> start(api, change, verify, planned));
     }
 
-    public static Starter starter() {
+    /** Starts a rollout or a verified change at once. */
+    public int start(ApiClient api, PlannedChange change, VerifyOption verify, ObjectNode body) {
+        ObjectNode whole = verify.in(body, change.options());
+        Wanted wanted = wanted(change.options(), change.output());
+        return isGiven(change.options())
+                ? starter().change(api, whole, wanted)
+                : starter().verify(api, whole, wanted);
+    }
+
+    /** Empty in a program that is built without rollouts. */
+    public static Optional<Starter> findStarter() {
         return FeatureCommands.all()
                 .filter(Starter.class::isInstance)
                 .map(Starter.class::cast)
-                .findFirst()
-                .orElseThrow(() -> new WrongInputException("this program is built without rollouts"));
+                .findFirst();
+    }
+
+    public static Starter starter() {
+        return findStarter().orElseThrow(() -> new WrongInputException("this program is built without rollouts"));
     }
 }

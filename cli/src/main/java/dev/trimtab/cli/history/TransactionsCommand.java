@@ -9,6 +9,7 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Table;
@@ -71,7 +72,12 @@ public final class TransactionsCommand {
                 output.print(
                         api,
                         Call.of(TransactionsApi.GET_TRANSACTION, index.get()),
-                        one -> details(one, command.printer()));
+                        one -> new Lines()
+                                .addAll(details(one, command.printer()))
+                                .addAll(RolloutOption.findStarter()
+                                        .map(feature -> feature.verification(api, one.transaction()))
+                                        .orElse(List.of()))
+                                .toList());
             }
             return ExitCode.OK;
         });

@@ -126,6 +126,14 @@ public final class ChangeText {
                         targets.size() > NAMED_MAX ? ", ..." : "");
     }
 
+    /** What a verification compares, and what it cannot. */
+    public static List<String> watched(List<String> watched, List<String> unwatched) {
+        return new Lines()
+                .addEach("watched: {}", watched)
+                .addEach("not watched {}", unwatched)
+                .toList();
+    }
+
     /** What a change or a dry run destroys, below a heading; no line if there is nothing. */
     public static List<Line> effects(List<ApiEffectDto> effects) {
         List<Line> lines = new ArrayList<>();

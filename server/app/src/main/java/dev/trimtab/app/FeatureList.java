@@ -78,8 +78,7 @@ public final class FeatureList {
                         p.past(),
                         p.base().supervisor(),
                         p.workflows()),
-                p -> new RolloutsFeature(
-                        p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()::templateVersions),
+                p -> new RolloutsFeature(p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()),
                 p -> new CiFeature(p.workflows(), access),
                 p -> new MachinesFeature(p.kernel()),
                 p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.base().backends(), p.backendService()),

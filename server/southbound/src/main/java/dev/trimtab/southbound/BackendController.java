@@ -219,6 +219,19 @@ public final class BackendController implements Controller {
         }
     }
 
+    /** Blocks. One failure may be chance, so it tries twice. */
+    Backends.Login logIn() {
+        String failure = "";
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                return new Backends.Login(running().backend().logIn(), "");
+            } catch (BackendUnavailableException e) {
+                failure = String.valueOf(e.getMessage());
+            }
+        }
+        return new Backends.Login(true, failure);
+    }
+
     /** Blocks. */
     List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
         if (connection.isObserved()) {

@@ -77,6 +77,23 @@ public interface Backends extends AnswerSource {
         return reaches(target);
     }
 
+    /**
+     * The outcome of new logins to the devices of a target.
+     *
+     * @param isTried false if a device calls home, so that the server cannot connect to it
+     * @param failure empty unless one has failed
+     */
+    record Login(boolean isTried, String failure) {}
+
+    /** Logs in anew to each of the target's devices; empty if it has none. A session outlasts the change that locks its user out. Blocks. */
+    default Optional<Login> logIn(TargetId target) {
+        return of(target).stream()
+                .filter(BackendController::isDevice)
+                .map(BackendController::logIn)
+                .reduce((one, other) ->
+                        new Login(one.isTried && other.isTried, one.failure.isEmpty() ? other.failure : one.failure));
+    }
+
     /** Whether each of its backends is known to undo an unconfirmed commit by itself. */
     default boolean hasRollbackTimers(TargetId target) {
         return !of(target).isEmpty() && of(target).stream().allMatch(BackendController::hasRollbackTimer);

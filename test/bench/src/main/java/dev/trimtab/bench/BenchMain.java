@@ -120,6 +120,9 @@ public final class BenchMain {
             new FleetBench(folder)
                     .run(name -> isAsked(names, name) || isAsked(names, name.replaceFirst("\\d+\\.", "")), show);
         }
+        if (isAsked(names, "verify.")) {
+            show.accept(VerifyBench.row(folder.resolve("verify")));
+        }
         if (isAsked(names, "keys.")) {
             new KeysBench(folder).run(show);
         }

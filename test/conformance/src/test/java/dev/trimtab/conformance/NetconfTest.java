@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server with netconfd. ncclient reads the device, and is its other user. The server's model lacks the device's deviations. */
 @SuppressWarnings("NullAway.Init") // each test starts its device
@@ -387,6 +388,38 @@ class NetconfTest {
         return send("POST", "/api/v1/targets/" + name + "/connection-test?protocol=netconf", json("{'operations':[]}"))
                 .path("message")
                 .asText();
+    }
+
+    /** The open sessions go on working in both cases, as they do after the deletion of their user. */
+    @ParameterizedTest
+    @ValueSource(strings = {",'verify':{'settle':1}", ""})
+    void changeThatLocksTheServerOutIsUndone(String verify) throws Exception {
+        start();
+        connect("");
+        apply("PUT", radio, "{'power':1}");
+        String policy = "/system/v1.0.x/system/system/rollouts/policy/login";
+        send("PUT", policy, json("{'confirm-within':7200,'soak-time':3000}"));
+        JsonNode started = send(
+                "POST",
+                "/api/v1/rollouts/changes?policy=login",
+                json("{'operations':[{'operation':'update','target':'" + name + "','path':'/radio/power','value':2}]"
+                        + verify + "}"));
+        String rollout = "/api/v1/rollouts/" + started.path("id").asText();
+        await().until(() -> send("GET", rollout, "").at("/waiting/for").asText().contains("soak time"));
+
+        device.acceptLogins(false);
+        send("PATCH", policy, json("{'soak-time':0}"));
+
+        await().pollInterval(Duration.ofMillis(200))
+                .until(() -> other.read("running", "//power").equals(List.of("1")));
+        device.acceptLogins(true);
+        JsonNode end = await().until(() -> send("GET", rollout, ""), one -> one.has("ended"));
+        assertThat(end.path("status").asText()).isEqualTo("rolled-back");
+        assertThat(
+                        verify.isEmpty()
+                                ? end.path("message").asText()
+                                : end.path("verification").toString())
+                .contains(verify.isEmpty() ? "a new login fails" : "\"recovered\"");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.trimtab.api.feature;
 
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.Faults;
+import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
@@ -101,6 +103,16 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** The number of alarms that need somebody and that a principal may read, by target. At most one feature keeps alarms. */
     default Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
+        return Optional.empty();
+    }
+
+    /** At most one feature knows the faults of targets. */
+    default Optional<Faults> faults() {
+        return Optional.empty();
+    }
+
+    /** At most one feature knows suspensions. */
+    default Optional<Suspensions> suspensions() {
         return Optional.empty();
     }
 

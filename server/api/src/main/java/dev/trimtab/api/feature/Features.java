@@ -2,9 +2,11 @@ package dev.trimtab.api.feature;
 
 import com.google.common.collect.MoreCollectors;
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -97,6 +99,16 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public Optional<Map<TargetId, Long>> openAlarms(Principal principal) {
         return atMostOne(feature -> feature.openAlarms(principal));
+    }
+
+    @Override
+    public Optional<Faults> faults() {
+        return atMostOne(Feature::faults);
+    }
+
+    @Override
+    public Optional<Suspensions> suspensions() {
+        return atMostOne(Feature::suspensions);
     }
 
     @Override

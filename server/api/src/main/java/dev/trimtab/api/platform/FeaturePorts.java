@@ -25,6 +25,10 @@ public interface FeaturePorts {
 
     Optional<Map<TargetId, Long>> openAlarms(Principal principal);
 
+    Optional<Faults> faults();
+
+    Optional<Suspensions> suspensions();
+
     List<RotatingKey> keys();
 
     UnfinishedWork unfinishedWork();

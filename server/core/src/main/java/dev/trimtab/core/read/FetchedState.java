@@ -22,7 +22,16 @@ public record FetchedState(boolean isAsked, List<Gap> gaps) {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** State at or below a path could not be read. The reason may have the device's words. */
-    public record Gap(Path path, String reason) {}
+    public record Gap(Path path, String reason, boolean isLate) {
+        public Gap(Path path, String reason) {
+            this(path, reason, false);
+        }
+    }
+
+    /** Whether a backend has not answered in time, so that some of the state is from an earlier read. */
+    public boolean isLate() {
+        return gaps.stream().anyMatch(Gap::isLate);
+    }
 
     public FetchedState {
         gaps = List.copyOf(gaps);

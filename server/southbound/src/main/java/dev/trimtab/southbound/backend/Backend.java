@@ -45,6 +45,16 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /**
+     * Logs in to a device over a new connection, and closes that again. The present session stays. Any thread may call it.
+     *
+     * @return false if the server cannot open a connection by itself
+     * @throws BackendUnavailableException if the login fails
+     */
+    default boolean logIn() throws BackendUnavailableException {
+        return false;
+    }
+
     /** Has the device save its running configuration for its next start. */
     default void save(long term) throws BackendRefusedException, BackendUnavailableException {
         throw new BackendRefusedException("the server knows no way to save there");

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -150,6 +152,17 @@ public final class ListHealth {
     /** The health of a device's ports. */
     public static ListHealth ofPorts(Map<String, ObjectNode> hints) {
         return new ListHealth("/interfaces/interface", hints);
+    }
+
+    /** The lists that have a health, by their paths. One path stands for all lists of ports. */
+    public static SortedMap<String, ListHealth> all(Map<String, ObjectNode> hints) {
+        SortedMap<String, ListHealth> all = new TreeMap<>();
+        new TreeMap<>(hints).forEach((path, hint) -> {
+            if (hint.has("health") && !(isPorts(path) && all.keySet().stream().anyMatch(ListHealth::isPorts))) {
+                all.put(path, new ListHealth(path, hints));
+            }
+        });
+        return all;
     }
 
     private static boolean isPorts(String path) {

@@ -72,7 +72,7 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
     public ChangeSetDto add(Call<?> call) {
         Context ctx = call.ctx();
         var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount, null);
-        if (!request.expected().isEmpty() || !request.comment().isEmpty()) {
+        if (!request.expected().isEmpty() || !request.comment().isEmpty() || request.verify() != null) {
             throw Json.malformed("a change set takes 'operations' only; the comment is for the commit");
         }
 

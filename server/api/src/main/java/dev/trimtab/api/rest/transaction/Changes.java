@@ -76,6 +76,7 @@ public final class Changes {
     private final ImportFirst importFirst;
     private final Targets present;
     private final Supplier<EditSentences> sentences;
+    private @Nullable VerifiedChanges verified;
 
     public Changes(
             Kernel kernel,
@@ -93,6 +94,18 @@ public final class Changes {
         this.sentences = sentences;
         this.present = kernel.targets();
         this.importFirst = new ImportFirst(backends.priorImports(), transactions, reads);
+    }
+
+    /** Called while the REST server starts. */
+    public void use(VerifiedChanges feature) {
+        verified = feature;
+    }
+
+    VerifiedChanges verified() {
+        return Optional.ofNullable(verified)
+                .orElseThrow(
+                        () -> new Failure.Unsupported("this server is built without rollouts, which 'verify' needs")
+                                .asException());
     }
 
     public ImportFirst importFirst() {

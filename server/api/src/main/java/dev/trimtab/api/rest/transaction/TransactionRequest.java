@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
  * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
  * @param importing the numbers of the operations that import first what only a device has
+ * @param verify the options of its verification; null for none
  */
 public record TransactionRequest(
         NavigableMap<Integer, List<Operation>> operations,
@@ -48,8 +49,9 @@ public record TransactionRequest(
         String comment,
         boolean isExpanded,
         List<String> warnings,
-        Set<Integer> importing) {
-    private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment");
+        Set<Integer> importing,
+        @Nullable JsonNode verify) {
+    private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
             Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
 
@@ -115,7 +117,8 @@ public record TransactionRequest(
                 comment(body),
                 isExpanded,
                 warnings,
-                importing);
+                importing,
+                body.get("verify"));
         if (body.has("matched")
                 && mistakes.isEmpty()
                 && !body.path("matched").asText().equals(request.matched())) {

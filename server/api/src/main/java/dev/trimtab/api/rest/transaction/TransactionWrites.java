@@ -57,6 +57,9 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                 Media.ofBody(ctx).strict(),
                 changes::checkCount,
                 changes.expansion(call.principal()));
+        if (request.verify() != null && startsVerified(call, options)) {
+            return;
+        }
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
@@ -67,6 +70,10 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         if (request.isExpanded() && options.dryRun()) {
             answer = changes.grouped(answer).withMatched(request.matched());
         }
+        if (request.verify() != null && options.dryRun()) {
+            answer = changes.verified()
+                    .plan(call, new Tried(request, result, !made.imported().isEmpty()), answer);
+        }
         if (compares) {
             answer = answer.withDrift(changes.drift(call.principal(), request.all(), result));
         }
@@ -76,6 +83,18 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                         idleDeletes(call.principal(), request, result).stream())
                 .toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
+    }
+
+    /** Returns whether it has answered. A dry run, and a request that changes nothing, go the usual way. */
+    private boolean startsVerified(Call<?> call, WriteOptions options) {
+        if (options.confirmation() != null || options.undoIfRefused() || options.proposes()) {
+            throw Json.malformed(
+                    "'verify' decides by itself whether the change stays, so it cannot be used with confirm-within, undo-if-refused or propose");
+        }
+        Optional<ApiChangeDto> started =
+                options.dryRun() ? Optional.empty() : changes.verified().begin(call);
+        started.ifPresent(answer -> Changes.send(call.ctx().status(202), answer));
+        return started.isPresent();
     }
 
     /** A delete of what only a device has is no error, and deletes nothing. */

@@ -5,6 +5,7 @@ import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.proxy.Proxies;
@@ -185,6 +186,13 @@ public final class AlarmsFeature implements Feature {
                 .filter(alarm ->
                         alarm.needsSomebody() && rights.mayRead(alarm.id().resource()))
                 .collect(Collectors.groupingBy(alarm -> alarm.id().target(), Collectors.counting())));
+    }
+
+    @Override
+    public Optional<Faults> faults() {
+        Running now = running.get();
+        return Optional.of(new TargetFaults(
+                kernel.targets(), now.list(), now.sources(), configured().compliance()));
     }
 
     @Override

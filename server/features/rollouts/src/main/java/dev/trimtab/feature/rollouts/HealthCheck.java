@@ -72,6 +72,14 @@ final class HealthCheck {
         fail(member, "lost after its change");
     }
 
+    /** Adds the members to a memo whose change was undone because it has locked the server out. */
+    static void noteLockedOut(ObjectNode memo, List<Member> members) {
+        ObjectNode all = memo.withObjectProperty("failed");
+        members.forEach(member -> all.put(
+                member.name(),
+                all.size() < REASONS_MAX ? "a new login fails after its change, so that is undone" : ""));
+    }
+
     boolean hasFailed(Member member) {
         return failed.containsKey(member.name());
     }

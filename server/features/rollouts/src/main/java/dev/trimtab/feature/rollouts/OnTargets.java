@@ -57,6 +57,7 @@ abstract class OnTargets implements Subject {
             Order order,
             Rollout rollout,
             Policy policy,
+            Verifications verifications,
             Evidence evidence,
             Function<String, VisibleTarget> reader) {}
 
@@ -95,7 +96,7 @@ abstract class OnTargets implements Subject {
                     hold = NEWER;
                 } else if (isDue && deselected.contains(name)) {
                     hold = DESELECTED;
-                } else if (isDue && hasDrifted(name, target)) {
+                } else if (isDue && !isOneWave() && hasDrifted(name, target)) {
                     hold = DRIFTED;
                 }
                 boolean mayRunChange = latest > 0 && (hasChange || !report.isConfirmed());
@@ -126,7 +127,7 @@ abstract class OnTargets implements Subject {
                 .flatMap(one -> one.drift().stream())
                 .flatMap(drift -> Stream.concat(drift.edits().stream(), drift.unfit().stream()))
                 .filter(edit -> !poll.order().merges(member, edit.path()))
-.anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
+                .anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
     }
 
     @Override
@@ -184,7 +185,7 @@ abstract class OnTargets implements Subject {
     }
 
     @Override
-    public void confirm() {
+    public List<Member> confirm() {
         long wave = poll.rollout().transaction();
         List<Member> sent = members().stream()
                 .filter(member -> member.hasChange() && poll.evidence().latest(target(member)) == wave)
@@ -192,8 +193,34 @@ abstract class OnTargets implements Subject {
         Set<TargetId> lost = new HashSet<>();
         silent(sent.stream().filter(Member::isReady).toList()).forEach(member -> lost.add(target(member)));
         sent.stream().filter(member -> !member.isReady()).forEach(member -> lost.add(target(member)));
+        Set<TargetId> lockedOut = verifier()
+                        .filter(one -> one.gate().expectsLostLogin() || one.hasPassed())
+                        .isPresent()
+                ? Set.of()
+                : ask(
+                        sent.stream()
+                                .filter(member -> !lost.contains(target(member)))
+                                .toList(),
+                        target -> poll.backends()
+                                .logIn(target)
+                                .filter(login -> !login.failure().isEmpty())
+                                .isPresent());
+        lost.addAll(lockedOut);
         commits()
                 .settle(commitId(poll.instance()), wave, target -> lost.size() == sent.size() || lost.contains(target));
+        return sent.stream()
+                .filter(member -> lockedOut.contains(target(member)))
+                .toList();
+    }
+
+    @Override
+    public Optional<Verifier> verifier() {
+        return policy().health().filter(_ -> poll.order().undo() == null).map(gate -> new Verifier(poll, gate));
+    }
+
+    @Override
+    public boolean isOneWave() {
+        return poll.order().watchOrNone().isOneWave();
     }
 
     /** What is wrong at a place whose backend has confirmed the change. */
@@ -260,6 +287,7 @@ abstract class OnTargets implements Subject {
 
     @Override
     public Result goBack(long transaction, String comment, ObjectNode answer) {
+        verifier().ifPresent(one -> one.noteUncompared(transaction));
         commits().settle(commitId(poll.instance()), transaction, _ -> true);
         return commit(List.of(), transaction, comment, noteUndone(transaction, answer));
     }

@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Lists;
@@ -52,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition in jq, that must hold at each place's {@code health}; null for none
  * @param waves null if the policy divides the members
  * @param undo null unless it takes another rollout back
+ * @param watch null if its policy alone says what is compared
  */
 record Order(
         String title,
@@ -64,7 +66,8 @@ record Order(
         @Nullable Template template,
         @Nullable String condition,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Rollout.Wave> waves,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undo undo) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undo undo,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Watch watch) {
     /** Who has asked for it, with the groups that they had then. */
     record Author(
             String subject,
@@ -133,9 +136,56 @@ record Order(
      */
     record Undo(String rollout, List<Long> transactions, boolean keepsNewer) {}
 
+    /**
+     * What a health check has to know of the request.
+     *
+     * @param verify its options, without {@code watch}; null if it has not asked for the check
+     * @param isOneWave whether it was a request for a single transaction
+     * @param mayLock whether its waves may have a rollback timer, which locks their targets
+     * @param rendered the targets that only services write in it
+     * @param others those that its selector {@code watch} has matched
+     */
+    record Watch(
+            @Nullable ObjectNode verify,
+            boolean isOneWave,
+            boolean mayLock,
+            Set<String> rendered,
+            Set<String> others) {}
+
+    Watch watchOrNone() {
+        return watch == null ? new Watch(null, false, false, Set.of(), Set.of()) : watch;
+    }
+
+    Order watching(Watch other) {
+        return new Order(
+                title,
+                author,
+                comment,
+                policyName,
+                policy,
+                places,
+                operations,
+                template,
+                condition,
+                waves,
+                undo,
+                other);
+    }
+
     Order in(List<Rollout.Wave> fixed) {
         return new Order(
-                title, author, comment, policyName, policy, places, operations, template, condition, fixed, undo);
+                title,
+                author,
+                comment,
+                policyName,
+                policy,
+                places,
+                operations,
+                template,
+                condition,
+                fixed,
+                undo,
+                watch);
     }
 
     Rollout.Kind kind() {
@@ -179,7 +229,18 @@ record Order(
                     place.startingAt(new Start(target.snapshot().revision().value(), hash(name, target))));
         });
         return new Order(
-                title, author, comment, policyName, policy, started, operations, template, condition, waves, undo);
+                title,
+                author,
+                comment,
+                policyName,
+                policy,
+                started,
+                operations,
+                template,
+                condition,
+                waves,
+                undo,
+                watch);
     }
 
     /** Whether the nodes that are written at a member are no longer as they were at the start. */
@@ -212,7 +273,8 @@ record Order(
         return !writes.isEmpty()
                 && writes.stream()
                         .allMatch(write -> Set.of("add", "remove").contains(write.operation())
-                                && Path.parse(write.path()).elements().size() == list.elements().size());
+                                && Path.parse(write.path()).elements().size()
+                                        == list.elements().size());
     }
 
     /** The members that the selector of one of their operations no longer matches. */
@@ -277,6 +339,7 @@ record Order(
                 template,
                 null,
                 null,
-                undo);
+                undo,
+                watch);
     }
 }

@@ -56,7 +56,8 @@ record Orders(Kernel kernel, Subjects subjects) {
         List<Order.Operation> all = new ArrayList<>();
         tried.request().operations().forEach((number, plain) -> {
             if (plain.getFirst().target().equals(TargetId.SYSTEM)) {
-                throw Planner.refusal("a change of system cannot go out in waves; make it in a transaction of its own");
+                throw Planner.refusal(
+                        "a change of system cannot go out in waves, or be verified; make it in a transaction of its own");
             }
             JsonNode one = operations.path(number - 1);
             Set<String> targets = plain.stream()
@@ -155,6 +156,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                 template,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -170,6 +172,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         } catch (DateTimeException e) {
             throw Planner.refusal("a window of policy " + name + " is wrong: " + e.getMessage());
         }
+        var _ = new Policy(entry).health();
         return entry;
     }
 
@@ -209,6 +212,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                 List.of(update),
                 null,
                 condition,
+                null,
                 null,
                 null);
         if (!places.isEmpty()) {

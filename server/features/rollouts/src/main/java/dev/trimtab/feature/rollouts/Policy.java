@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Comparators;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.feature.rollouts.health.HealthGate;
 import dev.trimtab.model.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -24,6 +26,7 @@ record Policy(JsonNode entry) {
     private static final int DAYS_OF_WEEK = 7;
 
     private static final int WAVES_MAX = 20;
+    private static final int VERIFIED_READY_SECONDS = 60;
 
     /** The members of a group or a selector, or else a share of all, or else a number of them. */
     record WaveRule(String name, String group, int percent, int count) {
@@ -74,8 +77,35 @@ record Policy(JsonNode entry) {
         return seconds("ready-timeout", READY_TIMEOUT_SECONDS);
     }
 
+    /** The same with the health check that a request has asked for. Without a named policy, it also gets a rollback timer. */
+    Policy verifying(Order.Watch watch) {
+        ObjectNode options = watch.verify();
+        if (options == null) {
+            return this;
+        }
+        ObjectNode next = entry instanceof ObjectNode own ? own.deepCopy() : JsonNodeFactory.instance.objectNode();
+        ObjectNode health = next.withObject("/gate/health");
+        List<JsonNode> expected = health.path("expect-loss").valueStream().toList();
+        health.setAll(options.deepCopy());
+        health.withArray("expect-loss").addAll(expected);
+        if (entry.isMissingNode()) {
+            long settle = HealthGate.of(health).settle().toSeconds();
+            long ready = Math.max(VERIFIED_READY_SECONDS, settle);
+            next.put("ready-timeout", ready).put("confirm-within", watch.mayLock() ? 2 * (ready + settle) : 0);
+        }
+        if (watch.isOneWave()) {
+            next.withArray("wave").addObject().put("name", "all").put("percent", 100);
+        }
+        return new Policy(next);
+    }
+
+    Optional<HealthGate> health() {
+        return Optional.of(entry.at("/gate/health")).filter(JsonNode::isObject).map(HealthGate::of);
+    }
+
     Duration soakTime() {
-        return seconds("soak-time", 0);
+        return Comparators.max(
+                seconds("soak-time", 0), health().map(HealthGate::settle).orElse(Duration.ZERO));
     }
 
     /** The length of each wave's rollback timer; empty for none. */

@@ -7,6 +7,7 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
@@ -25,12 +26,18 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Rollouts that do not get on by themselves, or that have gone back. */
-record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) implements AlarmSource {
+record RolloutAlarms(Workflows workflows, Targets targets, Verifications verifications, InstantSource clock)
+        implements AlarmSource {
     private static final AlarmType STALLED = new AlarmType(
             "rollout-stalled",
             "Mend what it waits for and resume it, or abort it. One that is going back already needs abort --keep.");
     private static final AlarmType WENT_BACK = new AlarmType(
             "rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
+
+    private static final AlarmType NOT_RECOVERED = new AlarmType(
+            "not-recovered",
+            "It worked before a change that is undone. Look at the device, or close this alarm. It clears after a week.");
+    private static final int BROKEN_MAX = 20;
 
     /** In the memo of a step that waits for a hold, a window or the soak time. */
     static final String PLANNED = "isPlanned";
@@ -50,7 +57,7 @@ record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) 
 
     @Override
     public List<AlarmType> types() {
-        return List.of(STALLED, WENT_BACK);
+        return List.of(STALLED, WENT_BACK, NOT_RECOVERED);
     }
 
     @Override
@@ -66,6 +73,40 @@ record RolloutAlarms(Workflows workflows, Targets targets, InstantSource clock) 
         newest.values().stream()
                 .flatMap(instance -> finding(new Progress(instance)).stream())
                 .forEach(findings::raise);
+        unrecovered()
+                .forEach(result -> result.stillBroken().stream()
+                        .filter(one ->
+                                targets.settings(new TargetId(one.target())).isPresent())
+                        .limit(BROKEN_MAX)
+                        .forEach(one -> findings.raise(finding(result, one))));
+    }
+
+    /** The results of the last week in which something has not worked since the undo. */
+    Stream<Verification> unrecovered() {
+        return workflows
+                .everyInstance()
+                .filter(instance -> Optional.ofNullable(instance.ended())
+                        .filter(ended -> clock.instant().isBefore(ended.plus(REMEMBERED)))
+                        .isPresent())
+                .flatMap(instance -> verifications.unrecovered(instance).stream());
+    }
+
+    /** Not each reader of a place may know the compliance rules. */
+    private static Finding finding(Verification result, Verification.Difference broken) {
+        String what = switch (broken.kind()) {
+            case LOGIN -> "A new login still fails";
+            case FAULTS ->
+                broken.source().isEmpty() ? broken.title() + " is still raised" : "A compliance rule is still violated";
+            case ENTRIES, ROAMING, ALARM_LIST ->
+                broken.path() + " was " + broken.before() + ", and is " + broken.afterUndo();
+        };
+        return new Finding(
+                        NOT_RECOVERED.at(
+                                Resource.of(new TargetId(broken.target()), Path.parse(broken.path())),
+                                Long.toString(result.transaction())),
+                        Severity.MAJOR,
+                        what + " after the undo of transaction " + result.transaction())
+                .mendedAt("/history/" + result.transaction());
     }
 
     /** Only the newest of those with one key counts. Changes with one title may run at the same time. */

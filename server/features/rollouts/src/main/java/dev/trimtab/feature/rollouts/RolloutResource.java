@@ -10,9 +10,12 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
+import dev.trimtab.api.rest.transaction.VerifiedChanges;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
 import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.PlannedWaveDto;
@@ -26,6 +29,7 @@ import dev.trimtab.contract.rollouts.RolloutUndoDto;
 import dev.trimtab.contract.rollouts.RolloutUndoPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
+import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.workflow.runtime.Instance;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +37,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /api/v1/rollouts}. */
-record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi api) {
+record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChecks checks, RestApi api)
+        implements VerifiedChanges {
     private static final int LIMIT_MAX = 1000;
 
     /** The newest first, without their waves. */
@@ -63,9 +69,10 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi ap
         List<String> warnings = new ArrayList<>();
         return start(call, () -> {
                     TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-                    Order order = order(call, tried);
+                    Order order = order(call, tried, false);
+                    warnings.addAll(checks.plan(call.principal(), order).warnings());
                     if (tried.needsImport()) {
-                        order = order(call, TransactionWrites.triedAfterImport(call, api.changes()));
+                        order = order(call, TransactionWrites.triedAfterImport(call, api.changes()), false);
                     }
                     warnings.addAll(tried.request().warnings());
                     warnings.addAll(rollouts.warnings(call.principal(), order));
@@ -76,12 +83,61 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi ap
 
     public RolloutPreviewDto previewChange(Call<?> call) {
         TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-        if (tried.result().targets().isEmpty()) {
+        if (changesNothing(tried)) {
             return new RolloutPreviewDto(List.of(), List.of());
         }
-        Order order = order(call, tried);
-        return new RolloutPreviewDto(
-                planned(rollouts.plan(call.principal(), order)), rollouts.warnings(call.principal(), order));
+        Order order = order(call, tried, false);
+        List<Rollout.Wave> waves = rollouts.plan(call.principal(), order);
+        HealthChecks.Plan health = checks.plan(call.principal(), order);
+        return new RolloutPreviewDto(planned(waves), warnings(call, order, health))
+                .withWatched(nullIfEmpty(health.watched()))
+                .withUnwatched(nullIfEmpty(health.unwatched()));
+    }
+
+    private static boolean changesNothing(TransactionWrites.Tried tried) {
+        return tried.result().targets().values().stream()
+                .allMatch(
+                        change -> change.edits().isEmpty() && change.migrated().isEmpty());
+    }
+
+    private List<String> warnings(Call<?> call, Order order, HealthChecks.Plan health) {
+        return Stream.concat(rollouts.warnings(call.principal(), order).stream(), health.warnings().stream())
+                .toList();
+    }
+
+    @Override
+    public ApiChangeDto plan(Call<?> call, TransactionWrites.Tried tried, ApiChangeDto answer) {
+        return changesNothing(tried) ? answer : withPlan(call, order(call, tried, true), answer);
+    }
+
+    private ApiChangeDto withPlan(Call<?> call, Order order, ApiChangeDto answer) {
+        var _ = rollouts.plan(call.principal(), order);
+        HealthChecks.Plan health = checks.plan(call.principal(), order);
+        return answer.withWatched(health.watched())
+                .withUnwatched(nullIfEmpty(health.unwatched()))
+                .withWarnings(nullIfEmpty(
+                        Stream.concat(answer.warningsOrEmpty().stream(), warnings(call, order, health).stream())
+                                .toList()));
+    }
+
+    @Override
+    public Optional<ApiChangeDto> begin(Call<?> call) {
+        var answer = new ApiChangeDto(true, List.of());
+        Supplier<Order> ordering = () -> order(call, TransactionWrites.triedAfterImport(call, api.changes()), true);
+        if (!rollouts.hasStarted(call.principal(), key(call))) {
+            TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
+            if (changesNothing(tried)) {
+                return Optional.empty();
+            }
+            Order order = order(call, tried, true);
+            answer = withPlan(call, order, answer.withWarnings(tried.request().warnings()));
+            ordering = tried.needsImport() ? ordering : () -> order;
+        }
+        return Optional.of(answer.withRollout(start(call, ordering).id()));
+    }
+
+    public VerificationDto verification(Call<?> call) {
+        return checks.require(call.principal(), TransactionResource.index(call));
     }
 
     private static List<PlannedWaveDto> planned(List<Rollout.Wave> waves) {
@@ -92,15 +148,16 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi ap
         return rollouts.divided(call.principal(), order, call.query().text("waves", ""));
     }
 
-    private Order order(Call<?> call, TransactionWrites.Tried tried) {
-        return divided(
-                call,
-                orders.ofChange(
-                        call.principal(),
-                        Json.read(call.ctx().bodyAsBytes()).path("operations"),
-                        tried,
-                        call.query().text("policy", ""),
-                        call.query().text("comment", tried.request().comment())));
+    private Order order(Call<?> call, TransactionWrites.Tried tried, boolean isOneWave) {
+        String comment =
+                isOneWave ? api.changes().options(call).comment() : call.query().text("comment", "");
+        Order order = orders.ofChange(
+                call.principal(),
+                Json.read(call.ctx().bodyAsBytes()).path("operations"),
+                tried,
+                call.query().text("policy", ""),
+                comment.isEmpty() ? tried.request().comment() : comment);
+        return divided(call, checks.prepared(call.principal(), order, tried, isOneWave));
     }
 
     public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {
@@ -176,12 +233,12 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, RestApi ap
 
     private RolloutDto whole(Call<?> call, Progress progress) {
         List<Progress> undone = undos.byRollout().get(progress.instance().id());
+        Optional<Rollout> ofTargets = rollouts.whole(progress).rollout().filter(one -> one.kind() != null);
         return summary(progress, undone)
-                .withTransactions(nullIfEmpty(rollouts.whole(progress)
-                        .rollout()
-                        .filter(one -> one.kind() != null)
-                        .map(Rollout::own)
-                        .orElse(List.of())))
+                .withTransactions(nullIfEmpty(ofTargets.map(Rollout::own).orElse(List.of())))
+                .withVerification(ofTargets
+                        .flatMap(one -> checks.of(call.principal(), one))
+                        .orElse(null))
                 .withWaves(each(undos.waves(call.principal(), progress, undone), RolloutResource::wave));
     }
 

@@ -3,6 +3,9 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Comparators;
+import dev.trimtab.feature.rollouts.health.Snapshot;
+import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Signature;
@@ -33,6 +36,8 @@ import java.util.stream.Stream;
 public final class RolloutSteps {
     /** A comparison that is older is repeated before a member gets the change. */
     private static final Duration COMPARISON_AGE = Duration.ofSeconds(30);
+    /** The health check reads all that it watches, and may log in. */
+    private static final Duration HEALTH_POLL = Duration.ofSeconds(2);
 
     private final Invocation call;
     private final Rollout rollout;
@@ -106,13 +111,25 @@ public final class RolloutSteps {
     private Result start(int wave, ObjectNode answer) {
         Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
         rollout.updated().forEach(due::remove);
-        compare(due);
+        compare(subject.isOneWave() ? Set.of() : due);
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
         subject.members(due)
                 .forEach(member -> subject.skip(member)
                         .filter(_ -> !member.hasChange())
                         .ifPresentOrElse(skip -> skipped.put(member.name(), skip), () -> started.add(member)));
+        if (subject.isOneWave() && !skipped.isEmpty()) {
+            return new Done(
+                    answer.put(
+                            "problem",
+                            "nothing is changed, because a target has changed or gone offline since the request"),
+                    "");
+        }
+        if (!hasBaseline(started)) {
+            return isLate(call.since())
+                    ? new Done(answer.put("problem", "nothing can be watched at the targets of wave " + wave), "")
+                    : new StepFunction.Wait(answer, "a target of the wave to report something that works", HEALTH_POLL);
+        }
         List<String> names = names(started.stream());
         answer(answer, Rollout.Stage.DEPLOYING, skipped).put("wave", wave);
         answer.set(
@@ -121,8 +138,26 @@ public final class RolloutSteps {
                         names.stream().filter(rollout.skipped()::containsKey).toList()));
         return subject.start(
                 started,
-                "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names),
+                (subject.isOneWave()
+                                ? ""
+                                : "Wave " + wave + " of " + rollout.waves().size() + ": ")
+                        + subject.title()
+                        + on(names),
                 noteHealth(answer, started));
+    }
+
+    private boolean hasBaseline(List<Member> started) {
+        return call.isDryRun()
+                || started.isEmpty()
+                || subject.verifier()
+                        .map(one -> one.noteBaseline(
+                                started,
+                                Comparators.max(call.since(), call.now().minus(HEALTH_POLL.multipliedBy(2)))))
+                        .orElse(true);
+    }
+
+    private boolean isLate(Instant since) {
+        return !call.now().isBefore(since.plus(subject.policy().readyTimeout()));
     }
 
     /** Notes the members that are absent or not ready before their wave. */
@@ -197,12 +232,24 @@ public final class RolloutSteps {
         if (call.now().isBefore(end)) {
             return await(
                     next.put(RolloutAlarms.PLANNED, true),
-                    "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
+                    (subject.isOneWave() ? "the change to settle" : "the soak time") + ", until "
+                            + end.truncatedTo(ChronoUnit.SECONDS));
         }
         List<String> stale = subject.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
         return stale.isEmpty()
-                ? afterSoak(check, next)
+                ? compared(check, next, end).orElseGet(() -> afterSoak(check, next))
                 : await(next, HealthCheck.names(stale) + " to be observed after the soak time");
+    }
+
+    /** The result if something does not work as before the wave. What reports nothing has the time that members have. */
+    private Optional<Result> compared(HealthCheck check, ObjectNode next, Instant soakEnd) {
+        Verifier.Finding finding =
+                subject.verifier().map(one -> one.compare(isLate(soakEnd))).orElse(Verifier.Finding.WORKS);
+        return switch (finding) {
+            case WORKS -> Optional.empty();
+            case OPEN -> Optional.of(new StepFunction.Wait(next, finding.text, HEALTH_POLL));
+            case LOST, UNKNOWN -> Optional.of(new Done(check.answer().put("problem", finding.text), ""));
+        };
     }
 
     private boolean isConfirmationDue() {
@@ -211,7 +258,7 @@ public final class RolloutSteps {
 
     /** The next poll finds the members that were undone. */
     private Result confirm(ObjectNode next) {
-        subject.confirm();
+        HealthCheck.noteLockedOut(next, subject.confirm());
         return await(next, "the confirmation of the wave");
     }
 
@@ -258,8 +305,7 @@ public final class RolloutSteps {
         String reason = gate.closed().orElseThrow();
         Instant since =
                 Instant.parse(call.memo().path("closedSince").asText(call.now().toString()));
-        if ((isSoaking && gate.broken().isPresent())
-                || !call.now().isBefore(since.plus(subject.policy().readyTimeout()))) {
+        if ((isSoaking && gate.broken().isPresent()) || isLate(since)) {
             return new Done(check.answer().put("problem", "the gate is closed: " + reason), "");
         }
         return await(check.memo().put("wasReady", true).put("closedSince", since.toString()), "the gate: " + reason);
@@ -427,10 +473,22 @@ public final class RolloutSteps {
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
         List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
-        if ((!late.isEmpty() || !Set.copyOf(rollout.absent()).containsAll(away))
-                && call.now().isBefore(call.since().plus(subject.policy().readyTimeout()))) {
+        if ((!late.isEmpty() || !Set.copyOf(rollout.absent()).containsAll(away)) && !isLate(call.since())) {
             return await(
                     JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
+        }
+        Verifier verifier = subject.verifier().orElse(null);
+        boolean isOver = verifier == null || !call.now().isBefore(call.since().plus(verifier.recoveryTime()));
+        Verification back = verifier == null ? null : verifier.afterUndo(isOver).orElse(null);
+        if (verifier != null && back != null) {
+            if (!isOver && !back.stillBroken().isEmpty()) {
+                boolean isLogin = back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN;
+                return new StepFunction.Wait(
+                        JsonNodeFactory.instance.objectNode(),
+                        "all that worked before to work again",
+                        HEALTH_POLL.multipliedBy(isLogin ? 5 : 1));
+            }
+            verifier.note(back);
         }
         List<String> keeping = names(updated.stream()
                 .filter(member -> !member.isAbsent()
@@ -447,6 +505,9 @@ public final class RolloutSteps {
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
+        if (back != null && !back.stillBroken().isEmpty()) {
+            answer.put(Verifications.NOT_RECOVERED, back.transaction());
+        }
         if (rollout.kind() != null) {
             Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
             updated.stream()

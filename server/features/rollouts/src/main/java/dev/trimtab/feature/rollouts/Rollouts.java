@@ -72,7 +72,7 @@ public final class Rollouts {
     /** The same with more members in the instance's input. */
     Optional<Progress> start(Principal principal, Request request, @Nullable String key, Map<String, Object> more) {
         workflows.starter().requireStartable(principal, WORKFLOW);
-        if (key == null || !workflows.starter().hasStarted(principal, key)) {
+        if (!hasStarted(principal, key)) {
             List<Progress> open = list(principal, request.target(), request.deployment()).stream()
                     .filter(earlier ->
                             earlier.isOfBundle() && earlier.instance().ended() == null)
@@ -145,6 +145,11 @@ public final class Rollouts {
                 .filter(instance ->
                         instance.state().input().path("request").asText().equals(request))
                 .map(Progress::new);
+    }
+
+    /** Whether an idempotency key has started a rollout; false for null. */
+    boolean hasStarted(Principal principal, @Nullable String key) {
+        return key != null && workflows.starter().hasStarted(principal, key);
     }
 
     /** An order with waves of these sizes; with those of its policy if there are none. */

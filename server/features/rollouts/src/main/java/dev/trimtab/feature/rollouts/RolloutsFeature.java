@@ -2,7 +2,7 @@ package dev.trimtab.feature.rollouts;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.TemplateVersions;
+import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
 import dev.trimtab.contract.rollouts.RolloutsApi;
@@ -23,7 +23,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Brings a bundle's version to clusters, and a change or a service's template to targets, wave by wave. See ADR 123. */
 public final class RolloutsFeature implements Feature {
@@ -38,17 +37,14 @@ public final class RolloutsFeature implements Feature {
     private final Workflows workflows;
     private final Ownership ownership;
     private final Rollouts all;
+    private final RolloutAlarms own;
     private final List<AlarmSource> alarms;
 
     public RolloutsFeature(
-            Kernel kernel,
-            Backends backends,
-            Workflows workflows,
-            Ownership ownership,
-            Supplier<Optional<TemplateVersions>> templates) {
+            Kernel kernel, Backends backends, Workflows workflows, Ownership ownership, FeaturePorts features) {
         this.workflows = workflows;
         this.ownership = ownership;
-        subjects = new Subjects(kernel, backends, templates);
+        subjects = new Subjects(kernel, backends, features);
         workflows
                 .unfinished()
                 .forEach(open -> subjects.orders
@@ -56,8 +52,8 @@ public final class RolloutsFeature implements Feature {
                         .ifPresent(order -> subjects.supersessions.watch(open.id(), order)));
         orders = new Orders(kernel, subjects);
         all = new Rollouts(kernel, workflows, ownership, subjects);
-        alarms = List.of(
-                new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.targets(), kernel.clock()));
+        own = new RolloutAlarms(workflows, kernel.targets(), subjects.verifications, kernel.clock());
+        alarms = List.of(new ReleaseAlarms(kernel.targets()), own);
     }
 
     @Override
@@ -92,10 +88,15 @@ public final class RolloutsFeature implements Feature {
 
     @Override
     public List<Controller> controllers() {
-        return List.of(Periodic.onLeader(
-                "rollout-cleanup",
-                CLEAN_UP,
-                () -> subjects.cleanUp(workflows.everyInstance().toList())));
+        return List.of(
+                Periodic.onLeader(
+                        "rollout-cleanup",
+                        CLEAN_UP,
+                        () -> subjects.cleanUp(workflows.everyInstance().toList())),
+                Periodic.onLeader(
+                        "rollout-recovery",
+                        CLEAN_UP,
+                        () -> own.unrecovered().forEach(subjects.verifications::recheck)));
     }
 
     @Override
@@ -111,7 +112,14 @@ public final class RolloutsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Router routes = api.routes();
-        var rollouts = new RolloutResource(all, orders, new Undos(orders.kernel(), workflows, all, subjects), api);
+        var rollouts = new RolloutResource(
+                all,
+                orders,
+                new Undos(orders.kernel(), workflows, all, subjects),
+                new HealthChecks(orders.kernel(), subjects),
+                api);
+        api.changes().use(rollouts);
+        routes.answer(RolloutsApi.GET_VERIFICATION, rollouts::verification);
         routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
         routes.answer(RolloutsApi.START_CHANGE_ROLLOUT, rollouts::startChange);

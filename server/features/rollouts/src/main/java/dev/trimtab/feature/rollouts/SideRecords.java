@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -33,6 +34,10 @@ final class SideRecords<T> {
             CacheBuilder.newBuilder().expireAfterWrite(FRESH).build();
 
     SideRecords(RecordStore store, String name, Class<T> type) {
+        this(store, name, type, CACHED);
+    }
+
+    SideRecords(RecordStore store, String name, Class<T> type, int cached) {
         Codec<T> json = Codec.json(Rollout.JSON, type);
         table = new Table<>(
                         store,
@@ -40,7 +45,7 @@ final class SideRecords<T> {
                         new Codec<T>(
                                 json.encode().andThen(SideRecords::zip),
                                 (id, bytes) -> json.decode().apply(id, unzip(bytes))))
-                .cached(CACHED);
+                .cached(cached);
     }
 
     void put(String id, T value, boolean isDryRun) {
@@ -60,6 +65,10 @@ final class SideRecords<T> {
 
     Optional<T> find(String id) {
         return table.get(id).or(() -> Optional.ofNullable(ofDryRuns.getIfPresent(id)));
+    }
+
+    Stream<String> ids() {
+        return table.rows().stream().map(Table.Row::id);
     }
 
     void retain(Set<String> used) {

@@ -60,8 +60,24 @@ interface Subject {
         return Optional.empty();
     }
 
-    /** Confirms the last wave at the members that are ready and answer, and undoes it at the others. */
-    default void confirm() {}
+    /**
+     * Confirms the last wave at the members that are ready, answer and accept a new login, and undoes it at the others.
+     *
+     * @return the members whose login has failed
+     */
+    default List<Member> confirm() {
+        return List.of();
+    }
+
+    /** Present if its policy compares the health before and after each wave. */
+    default Optional<Verifier> verifier() {
+        return Optional.empty();
+    }
+
+    /** Whether it is one verified transaction, of which no member is left for later. */
+    default boolean isOneWave() {
+        return false;
+    }
 
     /** Whether something else has taken its place, so that nobody catches up any more. */
     boolean isSuperseded();

@@ -7,6 +7,7 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.log.CommittedTransaction;
@@ -15,6 +16,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.feature.rollouts.health.HealthReader;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -41,18 +43,20 @@ final class Subjects {
     final SideRecords<Order> orders;
     final Supersessions supersessions;
     final Warnings warnings;
+    final Verifications verifications;
     private final Kernel kernel;
     private final Backends backends;
     private final Supplier<Optional<TemplateVersions>> templates;
     private final LoadingCache<Long, Map<TargetId, Revision>> revisions;
     private volatile Set<String> cleaned = Set.of();
 
-    Subjects(Kernel kernel, Backends backends, Supplier<Optional<TemplateVersions>> templates) {
+    Subjects(Kernel kernel, Backends backends, FeaturePorts features) {
         this.kernel = kernel;
         this.backends = backends;
         supersessions = new Supersessions(kernel.store());
         warnings = new Warnings(kernel.reads(), backends);
-        this.templates = templates;
+        templates = features::templateVersions;
+        verifications = new Verifications(new HealthReader.Sources(kernel, backends, features));
         lists = new MemberLists(kernel.store());
         orders = new SideRecords<>(kernel.store(), "order", Order.class);
         revisions = CacheBuilder.newBuilder()
@@ -112,7 +116,8 @@ final class Subjects {
                 supersessions.of(instance),
                 order,
                 rollout,
-                new Policy(policy).withWaves(),
+                new Policy(policy).verifying(order.watchOrNone()).withWaves(),
+                verifications,
                 new Evidence(kernel, made, updated, order.isOfPlaces()),
                 reader);
         return order.template() == null
@@ -153,6 +158,7 @@ final class Subjects {
                 .filter(instance -> instance.ended() != null)
                 .map(Instance::id)
                 .collect(Collectors.toSet());
+        verifications.cleanUp(Sets.difference(ids, ended));
         for (String id : Sets.difference(ended, cleaned)) {
             supersessions.unwatch(id);
             orders.find(id).ifPresent(order -> orders.put(id, order.withoutValues(), false));

@@ -169,7 +169,8 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                         null,
                         null,
                         waves,
-                        undo),
+                        undo,
+                        null),
                 result);
     }
 

@@ -27,6 +27,9 @@ record Warnings(ReadService reads, Backends backends) {
                 all.add("no rollback timer is known at " + HealthCheck.names(untimed)
                         + ": if the change cuts one off, it does not come back by itself");
             }
+            if (subject.isOneWave()) {
+                return;
+            }
             all.add("each wave locks its targets, here and at NETCONF devices, for up to " + within.toSeconds()
                     + " s. If the rollout is paused or no server leads for that long, the wave is undone");
             all.add(

@@ -32,7 +32,6 @@ import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.StateOnly;
 import dev.trimtab.proto.v1.Transaction;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -137,6 +136,12 @@ final class GnmiBackend implements Backend {
     public String identity() throws BackendUnavailableException {
         tryModules();
         return peer.fingerprint();
+    }
+
+    @Override
+    public boolean logIn() throws BackendUnavailableException {
+        connection.logIn(timeout);
+        return true;
     }
 
     @Override

@@ -8,10 +8,12 @@ import dev.trimtab.connections.Later;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +99,32 @@ final class GnmiConnection implements AutoCloseable {
         if (on.equals(reports) && --subscriptions == 0) {
             endReports();
         }
+    }
+
+    /** Makes a call over a channel of its own. A device that lacks the call has still accepted the login. */
+    void logIn(Duration timeout) throws BackendUnavailableException {
+        String place = presentAddress();
+        ManagedChannel opened;
+        try {
+            opened = dialer.open(place);
+        } catch (DialException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+        try {
+            var _ = gNMIGrpc.newBlockingStub(opened)
+                    .withDeadlineAfter(timeout)
+                    .capabilities(CapabilityRequest.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw new BackendUnavailableException(dialer.explain(place, e.getStatus()));
+            }
+        } finally {
+            opened.shutdownNow();
+        }
+    }
+
+    private synchronized String presentAddress() {
+        return address;
     }
 
     /** Begins to connect and returns at once. */

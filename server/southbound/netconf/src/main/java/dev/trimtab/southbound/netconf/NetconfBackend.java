@@ -62,6 +62,18 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
+    public boolean logIn() throws BackendUnavailableException {
+        if (connection.callsHome()) {
+            return false;
+        }
+        try (NetconfSession _ = connection.another()) {
+            return true;
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
     public boolean arbitrates() {
         return false;
     }

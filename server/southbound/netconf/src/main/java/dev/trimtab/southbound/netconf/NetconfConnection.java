@@ -71,6 +71,10 @@ final class NetconfConnection implements AutoCloseable {
         return dialer.settings().addresses().getFirst();
     }
 
+    boolean callsHome() {
+        return dialer.settings().callsHome();
+    }
+
     String problem() {
         return problem;
     }

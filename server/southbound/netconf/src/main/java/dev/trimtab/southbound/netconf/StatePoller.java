@@ -81,7 +81,9 @@ final class StatePoller {
                 .filter(top -> paths.stream().anyMatch(path -> hasStateAt(top, path)))
                 .map(top -> ask(top).copy()
                         .completeOnTimeout(
-                                List.of(new Gap(top.path(), LATE)), READER_WAIT.toMillis(), TimeUnit.MILLISECONDS))
+                                List.of(new Gap(top.path(), LATE, true)),
+                                READER_WAIT.toMillis(),
+                                TimeUnit.MILLISECONDS))
                 .toList();
         return new FetchedState(
                 !reads.isEmpty(),

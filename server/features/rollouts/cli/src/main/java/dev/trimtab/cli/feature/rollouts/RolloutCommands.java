@@ -12,10 +12,13 @@ import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
 import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
@@ -24,6 +27,7 @@ import dev.trimtab.contract.rollouts.RolloutPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutUndoPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +52,44 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .send(api);
         return RolloutText.waves(plan.waves())
+                .addAll(ChangeText.watched(plan.watchedOrEmpty(), plan.unwatchedOrEmpty()))
                 .addEach("warning: {}", plan.warnings())
                 .toList();
+    }
+
+    @Override
+    public int verify(ApiClient api, JsonNode body, RolloutOption.Wanted wanted) {
+        ApiRequest request = Call.of(TransactionsApi.COMMIT_TRANSACTION)
+                .rawBody(body)
+                .longerBy(PlannedChange.MANY_TARGETS)
+                .request();
+        JsonNode json = api.send(wanted.options().identified(request)).body();
+        var answer = ApiChangeDto.of(json);
+        if (!body.has("revisions")) { // otherwise its dry run has shown the same
+            ChangeOutput.warn(wanted.terminal(), json);
+            ChangeText.watched(answer.watchedOrEmpty(), answer.unwatchedOrEmpty())
+                    .forEach(wanted.terminal().err()::println);
+            wanted.terminal().err().flush();
+        }
+        String rollout = answer.rollout();
+        if (rollout == null) {
+            wanted.output().print(json, () -> ChangeText.committed(answer));
+            return ExitCode.OK;
+        }
+        return print(api, Call.of(RolloutsApi.GET_ROLLOUT, rollout), wanted.output(), true);
+    }
+
+    @Override
+    public List<String> verification(ApiClient api, long transaction) {
+        try {
+            return VerificationText.lines(Call.of(RolloutsApi.GET_VERIFICATION, Long.toString(transaction))
+                    .send(api));
+        } catch (RefusedException e) {
+            if (e.problem().status() != 404) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.NoAnswerException;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
+import dev.trimtab.contract.rollouts.VerificationDto;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +52,16 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
         RolloutDto end = rollout;
         output.printOneOfMany(
                 json, () -> new Lines().add("").addAll(RolloutText.details(end)).toList());
-        return Set.of("completed", "catching-up").contains(end.status()) ? ExitCode.OK : ExitCode.REFUSED;
+        return Set.of("completed", "catching-up").contains(end.status()) ? ExitCode.OK : exitCodeOfFailure(end);
+    }
+
+    private static int exitCodeOfFailure(RolloutDto rollout) {
+        VerificationDto verification = rollout.verification();
+        if (verification == null || verification.outcome().equals("passed")) {
+            return ExitCode.REFUSED;
+        }
+        return rollout.status().equals("rolled-back") && verification.outcome().equals("recovered")
+                ? ExitCode.UNDONE
+                : ExitCode.NOT_RECOVERED;
     }
 }

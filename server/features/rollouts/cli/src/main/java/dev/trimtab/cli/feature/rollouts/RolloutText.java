@@ -11,6 +11,7 @@ import dev.trimtab.contract.rollouts.RolloutListDto;
 import dev.trimtab.contract.rollouts.RolloutPauseDto;
 import dev.trimtab.contract.rollouts.RolloutUndoDto;
 import dev.trimtab.contract.rollouts.RolloutWaveDto;
+import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.workflows.WorkflowWaitingDto;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +163,8 @@ final class RolloutText {
         Stream.of(waves, clusters)
                 .filter(Table::hasRows)
                 .forEach(table -> lines.add("").addAll(table.lines()));
-        return lines.toList();
+        VerificationDto verification = rollout.verification();
+        return lines.addAll(verification == null ? List.of() : VerificationText.lines(verification))
+                .toList();
     }
 }

@@ -1,0 +1,57 @@
+package dev.trimtab.cli.grammar;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.Arguments;
+import dev.trimtab.cli.common.ChangeOptions;
+import dev.trimtab.client.WrongInputException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@code --verify}: a change is undone unless all that worked before still works. */
+public final class VerifyOption extends Arguments {
+    private final Supplier<Boolean> isGiven = flag(
+            "--verify",
+            "compares health, alarms and a new login before and after the change, and undoes it if something has stopped working");
+    private final Supplier<Long> settle = seconds(
+            "--settle TIME", "with --verify: how long the change settles before the comparison; 30s by default");
+    private final Supplier<String> watch = option("--watch SELECTOR", "with --verify: also compares these targets");
+    private final Supplier<List<String>> expected = repeatedOption(
+            "--expect-loss WHAT",
+            "with --verify: what may stop working; a path, an alarm's type, a compliance rule, or login");
+    private final Supplier<Optional<Integer>> maxLoss = optionOf(
+            "--max-loss PERCENT",
+            "with --verify: the share of a site's phones that may leave; 10 by default",
+            Integer.class);
+
+    /** Refuses the options that do not go with it. */
+    public boolean isGiven(ChangeOptions options) {
+        if (!isGiven.get() && !json().isEmpty()) {
+            throw new WrongInputException("--" + json().fieldNames().next() + " needs --verify");
+        }
+        if (isGiven.get() && options.isOfOneTransaction()) {
+            throw new WrongInputException(
+                    "--verify waits and decides by itself, so it cannot be used with --propose, --wait, --undo-if-refused, --no-overwrite or --confirm-within");
+        }
+        return isGiven.get();
+    }
+
+    /** The body of a transaction, with the option if that is given. */
+    ObjectNode in(ObjectNode transaction, ChangeOptions options) {
+        return isGiven(options) ? transaction.deepCopy().set("verify", json()) : transaction;
+    }
+
+    private ObjectNode json() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        if (settle.get() > 0) {
+            json.put("settle", settle.get());
+        }
+        if (!watch.get().isEmpty()) {
+            json.put("watch", watch.get());
+        }
+        expected.get().forEach(one -> json.withArray("expect-loss").add(one));
+        maxLoss.get().ifPresent(percent -> json.put("max-loss", percent));
+        return json;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.trimtab.cli.feature.rollouts;
+
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.rollouts.VerificationDto;
+import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What worked before a change, after it, and after its undo, as lines of text. */
+final class VerificationText {
+    private static final int DIFFERENCES_MAX = 30;
+    private static final Map<String, String> OUTCOMES = Map.of(
+            "passed", "passed: all that worked before still works",
+            "failed", "failed",
+            "recovered", "undone, and recovered: all that worked before works again",
+            "not-recovered", "undone, and not recovered: see what is still broken");
+
+    private VerificationText() {}
+
+    static List<String> lines(VerificationDto result) {
+        boolean isUndone = result.outcome().endsWith("recovered");
+        var totals = new Table(columns(isUndone, "watched", "before", "after"));
+        result.totals()
+                .forEach(one -> totals.row(cells(isUndone, one.afterUndo(), one.what(), one.before(), one.after())));
+        var differences = new Table(columns(isUndone, "verdict", "target", "what", "before", "after"));
+        result.differences().stream()
+                .limit(DIFFERENCES_MAX)
+                .forEach(one -> differences.row(cells(
+                        isUndone,
+                        one.afterUndo(),
+                        one.stillBroken() ? "still broken" : one.verdict(),
+                        one.target(),
+                        what(one, result),
+                        one.before(),
+                        one.after())));
+        Lines lines = new Lines()
+                .add("")
+                .add(
+                        "the verification of transaction {}: {}",
+                        result.transaction(),
+                        OUTCOMES.getOrDefault(result.outcome(), result.outcome()));
+        Stream.of(totals, differences)
+                .filter(Table::hasRows)
+                .forEach(table -> lines.add("").addAll(table.lines()));
+        if (result.differences().size() > DIFFERENCES_MAX) {
+            lines.add(
+                    "and {} more; trimtab rollouts show {} -o json lists them",
+                    result.differences().size() - DIFFERENCES_MAX,
+                    result.rollout());
+        }
+        if (result.unlisted()) {
+            lines.add("more differences are not listed, or not for you to read");
+        }
+        return lines.addAll(ChangeText.watched(List.of(), result.unwatched())).toList();
+    }
+
+    /** The path of an entry says what it is. An alarm or a rule also needs its name. */
+    private static String what(VerifiedDifferenceDto one, VerificationDto result) {
+        if (one.path().equals("/")) {
+            return one.what();
+        }
+        return result.totals().stream().anyMatch(total -> total.what().equals(one.what()))
+                ? one.path()
+                : one.what() + " at " + one.path();
+    }
+
+    private static String[] columns(boolean isUndone, String... names) {
+        return Stream.concat(Stream.of(names), Stream.ofNullable(isUndone ? "after the undo" : null))
+                .toArray(String[]::new);
+    }
+
+    private static Object[] cells(boolean isUndone, @Nullable Object afterUndo, Object... others) {
+        return Stream.concat(
+                        Stream.of(others),
+                        Stream.ofNullable(isUndone ? Objects.requireNonNullElse(afterUndo, "") : null))
+                .toArray();
+    }
+}

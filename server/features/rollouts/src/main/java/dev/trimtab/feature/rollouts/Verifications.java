@@ -1,0 +1,93 @@
+package dev.trimtab.feature.rollouts;
+
+import dev.trimtab.api.platform.Suspensions;
+import dev.trimtab.feature.rollouts.health.HealthReader;
+import dev.trimtab.feature.rollouts.health.Snapshot;
+import dev.trimtab.feature.rollouts.health.Verification;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.Instance;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Keeps the baseline of each running rollout, and the result of each verified transaction. Thread-safe. */
+final class Verifications {
+    /** In the context of a rollout: the transaction after whose undo something was still broken. */
+    static final String NOT_RECOVERED = "notRecovered";
+
+    private static final int RESULTS_MAX = 5000;
+    private static final int BASELINES_CACHED = 2;
+
+    final SideRecords<Snapshot> baselines;
+    private final SideRecords<Verification> results;
+    private final HealthReader.Sources sources;
+
+    Verifications(HealthReader.Sources sources) {
+        this.sources = sources;
+        baselines = new SideRecords<>(sources.kernel().store(), "baseline", Snapshot.class, BASELINES_CACHED);
+        results = new SideRecords<>(sources.kernel().store(), "verification", Verification.class);
+    }
+
+    HealthReader reader(Duration settle) {
+        return new HealthReader(sources, settle);
+    }
+
+    Optional<Suspensions> suspensions() {
+        return sources.features().suspensions();
+    }
+
+    Optional<Verification> find(long transaction) {
+        return results.find(Long.toString(transaction));
+    }
+
+    /** That of the last wave that has one. */
+    Optional<Verification> of(Rollout rollout) {
+        return rollout.own().reversed().stream()
+                .flatMap(index -> find(index).stream())
+                .findFirst();
+    }
+
+    void put(Verification result) {
+        results.put(Long.toString(result.transaction()), result, false);
+    }
+
+    /** The result of a rollout, if something has not worked since its undo. */
+    Optional<Verification> unrecovered(Instance instance) {
+        return Optional.ofNullable(instance.state().context().get(NOT_RECOVERED))
+                .flatMap(index -> find(index.asLong()))
+                .filter(result -> result.outcome() == Verification.Outcome.NOT_RECOVERED);
+    }
+
+    /** Looks again at what an undo has not mended, so that its alarm clears. Blocks. */
+    void recheck(Verification result) {
+        Function<Predicate<Verification.Difference>, Set<String>> targets = which -> result.stillBroken().stream()
+                .filter(which)
+                .map(Verification.Difference::target)
+                .collect(Collectors.toSet());
+        Verification next = result.rechecked(reader(ChronoUnit.FOREVER.getDuration())
+                .state(targets.apply(one -> !one.target().equals(TargetId.SYSTEM.value())))
+                .logins(targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN))
+                .snapshot());
+        if (!next.equals(result)) {
+            put(next);
+        }
+    }
+
+    /** Removes the baselines of rollouts that have ended, and the results that are older than the history. */
+    void cleanUp(Set<String> running) {
+        baselines.retain(running);
+        long first = sources.kernel().store().firstIndex();
+        results.retain(results.ids()
+                .map(Long::parseLong)
+                .filter(index -> index >= first)
+                .sorted(Comparator.reverseOrder())
+                .limit(RESULTS_MAX)
+                .map(String::valueOf)
+                .collect(Collectors.toSet()));
+    }
+}

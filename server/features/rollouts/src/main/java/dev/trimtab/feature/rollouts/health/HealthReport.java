@@ -1,0 +1,172 @@
+package dev.trimtab.feature.rollouts.health;
+
+import com.google.common.collect.Maps;
+import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.contract.rollouts.VerificationDto;
+import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
+import dev.trimtab.contract.rollouts.VerifiedTotalDto;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.feature.rollouts.health.Snapshot.Gap;
+import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
+import dev.trimtab.feature.rollouts.health.Verification.Difference;
+import dev.trimtab.feature.rollouts.health.Verification.Total;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows one reader what is watched and what was found, as far as they may read it. For one request. */
+public final class HealthReport {
+    private static final int NAMES_MAX = 5;
+
+    private final Function<String, Optional<Visibility>> visibility;
+
+    public HealthReport(ReadService reads, Principal reader) {
+        Map<String, Optional<Visibility>> known = new HashMap<>();
+        visibility = target -> known.computeIfAbsent(
+                target,
+                _ -> reads.find(reader, Action.READ, new TargetId(target)).map(VisibleTarget::visibility));
+    }
+
+    private boolean sees(String target, String path) {
+        return visibility
+                .apply(target)
+                .filter(one -> one.seesAllOf(Path.parse(path)))
+                .isPresent();
+    }
+
+    /** Each reader of a target sees whether its login works. */
+    private boolean sees(String target, Kind kind, String source, String path) {
+        return switch (kind) {
+            case LOGIN -> visibility.apply(target).isPresent();
+            case FAULTS -> sees(target, path) && (source.isEmpty() || sees(TargetId.SYSTEM.value(), source));
+            case ENTRIES, ROAMING, ALARM_LIST -> sees(target, path);
+        };
+    }
+
+    /** The things that work in a baseline, such as "Ports up: 48". */
+    public List<String> watched(Snapshot baseline, HealthGate gate) {
+        Map<String, Long> counts = new TreeMap<>();
+        Set<String> roaming = new HashSet<>();
+        baseline.targets()
+                .forEach((target, checks) -> checks.values().stream()
+                        .filter(check -> check.kind() != Kind.FAULTS && check.kind() != Kind.ALARM_LIST)
+                        .forEach(check -> {
+                            counts.merge(
+                                    check.title(),
+                                    check.kind() != Kind.LOGIN && sees(target, check.source())
+                                            ? check.items().size()
+                                            : check.items().keySet().stream()
+                                                    .filter(path -> sees(target, check.kind(), "", path))
+                                                    .count(),
+                                    Long::sum);
+                            if (check.kind() == Kind.ROAMING) {
+                                roaming.add(check.title());
+                            }
+                        }));
+        Stream<String> faults =
+                baseline.items(TargetId.SYSTEM.value(), "alarms").isEmpty()
+                        ? Stream.of()
+                        : Stream.of("Alarms and compliance rules");
+        return Stream.concat(
+                        Maps.filterValues(counts, count -> count > 0).entrySet().stream()
+                                .map(one -> one.getKey() + ": " + one.getValue()
+                                        + (roaming.contains(one.getKey())
+                                                ? ", of which " + gate.maxLoss() + " % may leave"
+                                                : "")),
+                        faults)
+                .toList();
+    }
+
+    /** Each gap once, with its targets. */
+    public List<String> unwatched(List<Gap> gaps) {
+        return gaps.stream()
+                .filter(gap -> visibility.apply(gap.target()).isPresent())
+                .collect(Collectors.groupingBy(
+                        Gap::text, TreeMap::new, Collectors.mapping(Gap::target, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(one -> "at " + one.getValue().stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                        + (one.getValue().size() > NAMES_MAX
+                                ? " and " + (one.getValue().size() - NAMES_MAX) + " more"
+                                : "")
+                        + ": " + one.getKey())
+                .toList();
+    }
+
+    /** Warns of each expected place at which the reader sees nothing that works. It is probably misspelt. */
+    public List<String> idleExpectations(Snapshot baseline, HealthGate gate) {
+        return gate.expectedPaths().stream()
+                .filter(pattern -> baseline.targets().entrySet().stream()
+                        .noneMatch(target -> target.getValue().values().stream()
+                                .flatMap(check -> check.items().keySet().stream())
+                                .anyMatch(path ->
+                                        Comparison.covers(pattern, Path.parse(path)) && sees(target.getKey(), path))))
+                .map(pattern -> "the expected loss " + pattern + " matches nothing that works now")
+                .toList();
+    }
+
+    /** Empty for a reader who sees none of the targets. */
+    public Optional<VerificationDto> of(Verification result) {
+        Map<String, VerifiedTotalDto> totals = new TreeMap<>();
+        for (Total one : result.totals()) {
+            if (one.kind() != Kind.ALARM_LIST && sees(one.target(), one.kind(), "", one.source())) {
+                totals.merge(
+                        one.title(),
+                        new VerifiedTotalDto(one.title(), one.before(), one.after()).withAfterUndo(one.afterUndo()),
+                        HealthReport::sum);
+            }
+        }
+        List<VerifiedDifferenceDto> differences = result.differences().stream()
+                .filter(one -> sees(one.target(), one.kind(), one.source(), one.path()))
+                .map(this::dto)
+                .toList();
+        boolean seesAny = result.totals().stream()
+                .anyMatch(one -> one.kind() != Kind.ALARM_LIST
+                        && visibility.apply(one.target()).isPresent());
+        boolean hidesLoss = result.differences().stream()
+                .anyMatch(one -> one.verdict().counts() && !sees(one.target(), one.kind(), one.source(), one.path()));
+        return Optional.of(new VerificationDto(
+                        result.transaction(),
+                        result.rollout(),
+                        Dtos.word(result.outcome()),
+                        List.copyOf(totals.values()),
+                        differences,
+                        result.isCut() || hidesLoss,
+                        unwatched(result.gaps())))
+                .filter(_ -> seesAny);
+    }
+
+    private static VerifiedTotalDto sum(VerifiedTotalDto one, VerifiedTotalDto other) {
+        return new VerifiedTotalDto(one.what(), one.before() + other.before(), one.after() + other.after())
+                .withAfterUndo(one.afterUndo() == null ? null : one.afterUndoOr(0) + other.afterUndoOr(0));
+    }
+
+    /** The reason of a failed login has the device's address, so it is only for those who read all of the target. */
+    private VerifiedDifferenceDto dto(Difference one) {
+        UnaryOperator<String> shown = state ->
+                one.kind() == Kind.LOGIN && !sees(one.target(), Snapshot.ROOT) ? state.split(":", 2)[0] : state;
+        return new VerifiedDifferenceDto(
+                        one.target(),
+                        one.title(),
+                        one.path(),
+                        one.before(),
+                        shown.apply(one.after()),
+                        Dtos.word(one.verdict()),
+                        one.isStillBroken())
+                .withAfterUndo(Optional.ofNullable(one.afterUndo()).map(shown).orElse(null));
+    }
+}

@@ -1,0 +1,184 @@
+package dev.trimtab.feature.rollouts.health;
+
+import dev.trimtab.api.rest.overview.ListHealth.Tone;
+import dev.trimtab.feature.rollouts.health.Snapshot.Check;
+import dev.trimtab.feature.rollouts.health.Snapshot.Gap;
+import dev.trimtab.feature.rollouts.health.Snapshot.Item;
+import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What worked before a transaction, after it, and after its undo. It is stored.
+ *
+ * @param rollout the id of the rollout that has made the transaction
+ * @param isCut whether there were more differences than are listed
+ */
+public record Verification(
+        long transaction,
+        String rollout,
+        Outcome outcome,
+        List<Total> totals,
+        List<Difference> differences,
+        boolean isCut,
+        List<Gap> gaps) {
+    private static final int DIFFERENCES_MAX = 500;
+
+    /** The last two are those after the undo. */
+    public enum Outcome {
+        PASSED,
+        FAILED,
+        RECOVERED,
+        NOT_RECOVERED
+    }
+
+    /** What a difference means for the change. */
+    public enum Verdict {
+        LOST,
+        /** It reports nothing any more, or is still in progress. */
+        UNKNOWN,
+        EXPECTED,
+        SWITCHED_OFF,
+        DELETED,
+        /** It is within the share that may come and go. */
+        TOLERATED;
+
+        boolean counts() {
+            return this == LOST || this == UNKNOWN;
+        }
+    }
+
+    /** How many of the things of one {@link Check} work that worked before. */
+    public record Total(
+            String target,
+            String check,
+            Kind kind,
+            String title,
+            String source,
+            int before,
+            int after,
+            @Nullable Integer afterUndo) {}
+
+    /** One thing of a {@link Check} that worked before, and did not afterwards. */
+    public record Difference(
+            String target,
+            String check,
+            Kind kind,
+            String title,
+            String source,
+            String path,
+            String before,
+            String after,
+            Verdict verdict,
+            @Nullable String afterUndo,
+            boolean isStillBroken) {
+
+        Difference(String target, String key, Check check, String path, String before, String after, Verdict verdict) {
+            this(target, key, check.kind(), check.title(), check.source(), path, before, after, verdict, null, false);
+        }
+
+        Difference judged(Verdict other) {
+            return new Difference(
+                    target, check, kind, title, source, path, before, after, other, afterUndo, isStillBroken);
+        }
+
+        private List<String> key() {
+            return List.of(target, check, path);
+        }
+
+        private @Nullable Item in(Snapshot snapshot) {
+            return snapshot.items(target, check).get(path);
+        }
+
+        private Difference undone(Snapshot now, boolean isBroken) {
+            Item item = in(now);
+            String state = item != null ? item.state() : kind == Kind.FAULTS ? Comparison.NO_FAULT : Comparison.NO_DATA;
+            return new Difference(target, check, kind, title, source, path, before, after, verdict, state, isBroken);
+        }
+
+        /** The same for something that has stopped working only with the undo. */
+        private Difference workingAfterChange() {
+            return new Difference(target, check, kind, title, source, path, before, before, verdict, null, false);
+        }
+
+        private boolean worksIn(Snapshot now) {
+            Item item = in(now);
+            return item == null ? kind == Kind.FAULTS : item.tone() == Tone.GOOD || item.tone() == Tone.UNUSED;
+        }
+    }
+
+    /** The result of the comparison after a transaction. */
+    public static Verification of(long transaction, String rollout, Outcome outcome, Comparison after) {
+        List<Difference> all = after.differences();
+        return new Verification(
+                transaction,
+                rollout,
+                outcome,
+                after.totals(),
+                all.stream().limit(DIFFERENCES_MAX).toList(),
+                all.size() > DIFFERENCES_MAX,
+                after.before().gaps());
+    }
+
+    /** The same with the comparison after the undo. The undo of earlier waves brings back the faults that those had mended, so no new fault counts. */
+    public Verification undone(Comparison back) {
+        Map<List<String>, Difference> all = new LinkedHashMap<>();
+        differences.forEach(one -> all.put(one.key(), one.undone(back.now(), false)));
+        for (Difference one : back.differences()) {
+            Difference known = all.get(one.key());
+            if (one.verdict().counts() && (known != null || one.kind() != Kind.FAULTS)) {
+                all.put(
+                        one.key(),
+                        (known != null ? known : isCut ? one : one.workingAfterChange()).undone(back.now(), true));
+            }
+        }
+        Map<List<String>, Integer> working = back.totals().stream()
+                .collect(Collectors.toMap(total -> List.of(total.target(), total.check()), Total::after));
+        return with(
+                totals.stream()
+                        .map(one -> new Total(
+                                one.target,
+                                one.check,
+                                one.kind,
+                                one.title,
+                                one.source,
+                                one.before,
+                                one.after,
+                                working.get(List.of(one.target, one.check))))
+                        .toList(),
+                all.values());
+    }
+
+    /** What the undo has not mended. */
+    public List<Difference> stillBroken() {
+        return differences.stream().filter(Difference::isStillBroken).toList();
+    }
+
+    /** The same once some of that works again. */
+    public Verification rechecked(Snapshot now) {
+        return with(
+                totals,
+                differences.stream()
+                        .map(one -> one.isStillBroken && one.worksIn(now) ? one.undone(now, false) : one)
+                        .toList());
+    }
+
+    private Verification with(List<Total> others, Collection<Difference> all) {
+        return new Verification(
+                transaction,
+                rollout,
+                all.stream().anyMatch(Difference::isStillBroken) ? Outcome.NOT_RECOVERED : Outcome.RECOVERED,
+                others,
+                all.stream()
+                        .sorted(Comparator.comparing(one -> !one.isStillBroken()))
+                        .limit(DIFFERENCES_MAX)
+                        .toList(),
+                isCut || all.size() > DIFFERENCES_MAX,
+                gaps);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.trimtab.feature.rollouts.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.api.rest.overview.ListHealth.Tone;
+import dev.trimtab.feature.rollouts.health.Snapshot.Check;
+import dev.trimtab.feature.rollouts.health.Snapshot.Item;
+import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
+import dev.trimtab.feature.rollouts.health.Verification.Difference;
+import dev.trimtab.feature.rollouts.health.Verification.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ComparisonTest {
+    private static final Item GOOD = new Item("good", Tone.GOOD);
+    private static final Item BAD = new Item("bad", Tone.BAD);
+    private static final Item AWAY = new Item("away", Tone.NEUTRAL);
+
+    private static Snapshot of(Kind kind, Map<String, Item> entries, Map<String, Item> faults) {
+        return new Snapshot(
+                Map.of(
+                        "t",
+                        Map.of(
+                                "list",
+                                new Check(kind, "List", "", "/a", entries),
+                                "alarm",
+                                new Check(Kind.FAULTS, "Alarm", "loud", "", faults))),
+                List.of(),
+                Instant.EPOCH);
+    }
+
+    private static List<Verdict> verdicts(Snapshot before, Snapshot now, String... expected) {
+        return new Comparison(
+                        before.baseline(),
+                        now,
+                        new HealthGate(Duration.ZERO, "", List.of(expected), 10),
+                        (_, _) -> false)
+                .differences().stream().map(Difference::verdict).toList();
+    }
+
+    private static Snapshot phones(int awayOfTwenty, int awayOfTwo) {
+        Map<String, Item> all = new HashMap<>();
+        for (int i = 0; i < 20; i++) {
+            all.put("/site[id=large]/phone[id=" + i + "]", i < awayOfTwenty ? AWAY : GOOD);
+            all.put("/site[id=small]/phone[id=" + i % 2 + "]", i % 2 < awayOfTwo ? AWAY : GOOD);
+        }
+        return of(Kind.ROAMING, all, Map.of());
+    }
+
+    @Test
+    void shareOfEachSiteCounts() {
+        assertThat(verdicts(phones(0, 0), phones(2, 0))).containsExactly(Verdict.TOLERATED, Verdict.TOLERATED);
+        assertThat(verdicts(phones(0, 0), phones(3, 0))).hasSize(3).containsOnly(Verdict.LOST);
+        assertThat(verdicts(phones(0, 0), phones(0, 1))).containsExactly(Verdict.LOST);
+    }
+
+    @Test
+    void onlyANewFaultAtSomethingThatWorksCounts() {
+        Map<String, Item> ports = Map.of("/a[k=up]", GOOD, "/a[k=down]", BAD);
+        Snapshot before = of(Kind.ENTRIES, ports, Map.of("/old", BAD));
+
+        assertThat(verdicts(before, of(Kind.ENTRIES, ports, Map.of("/old", BAD, "/a[k=down]/b", BAD))))
+                .isEmpty();
+        Snapshot loud = of(Kind.ENTRIES, ports, Map.of("/a[k=up]", BAD));
+        assertThat(verdicts(before, loud)).containsExactly(Verdict.LOST);
+        assertThat(verdicts(before, loud, "loud")).containsExactly(Verdict.EXPECTED);
+        assertThat(verdicts(before, loud, "/a[k=other]")).containsExactly(Verdict.LOST);
+    }
+
+    @Test
+    void whatIsInProgressOrSilentIsNotKnown() {
+        Snapshot before = of(Kind.ENTRIES, Map.of("/a[k=1]", GOOD, "/a[k=2]", GOOD), Map.of());
+
+        assertThat(verdicts(before, of(Kind.ENTRIES, Map.of("/a[k=1]", new Item("opening", Tone.WAITING)), Map.of())))
+                .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN);
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests of the comparison. */
+package dev.trimtab.feature.rollouts.health;

@@ -1,0 +1,49 @@
+package dev.trimtab.feature.sims;
+
+import dev.trimtab.api.platform.Suspensions;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** A SIM card loses its service by its status, or when it is disabled. */
+final class CardSuspensions implements Suspensions {
+    private static final RulePattern STATUS = RulePattern.parse("/site/sim-card/status");
+    private static final RulePattern ENABLE = RulePattern.parse("/site/sim-card/enable");
+
+    @Override
+    public boolean arePossibleIn(LoadedModel model) {
+        return model.id().name().equals(SiteCards.MODEL) && STATUS.in(model).isPresent();
+    }
+
+    @Override
+    public boolean includes(Edit edit) {
+        return edit instanceof Edit.Put put
+                && ((STATUS.matches(put.path()) && !put.json().equals("\"active\""))
+                        || (ENABLE.matches(put.path()) && put.json().equals("false")));
+    }
+
+    @Override
+    public Set<String> suspended(TargetView target) {
+        Set<String> devices = new HashSet<>();
+        DataNode.root(target, Content.CONFIG).entries("site", "site-id").forEach((id, site) -> {
+            Map<String, DataNode> cards = site.entries("sim-card", "sim-id");
+            site.entries("device", "device-id").forEach((name, device) -> {
+                DataNode card = cards.getOrDefault(device.text("sim-card"), DataNode.MISSING);
+                if (card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"))) {
+                    devices.add(Path.of(new PathElement("site", Map.of("site-id", id)))
+                            .child(new PathElement("device", Map.of("device-id", name)))
+                            .toString());
+                }
+            });
+        });
+        return devices;
+    }
+}
