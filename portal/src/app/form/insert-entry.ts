@@ -1,4 +1,4 @@
-import { Component, computed, inject, Injector, input, output, signal } from '@angular/core';
+import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
 import { Problem, Violation } from '../api/problem';
 import { layout, writable } from '../model/fields';
 import { formatPath, Path } from '../model/path';
@@ -52,7 +52,10 @@ export class InsertEntry {
 
   protected readonly attempt = new Attempt();
   protected readonly insert = signal<'before' | 'after' | 'first' | 'last'>('before');
-  protected readonly document = computed(() => new NodeDocument(writable(layout(this.schema(), keysOf(this.schema()))), {}));
+  protected readonly document = computed(() => {
+    const schema = this.schema();
+    return untracked(() => new NodeDocument(writable(layout(schema, keysOf(schema))), {}));
+  });
   protected readonly hasOneInEachList = computed(
     () => new Set(this.entries().map(({ target, path }) => target + formatPath(listOf(path)))).size === this.entries().length,
   );

@@ -8,7 +8,7 @@ const CAPITALS = new Set(
 );
 
 /** Names with a capital inside. */
-const SPELLINGS = new Map([['oauth', 'OAuth'], ['opc', 'OPc'], ['pagerduty', 'PagerDuty'], ['xpath', 'XPath']]);
+const SPELLINGS = new Map([['acls', 'ACLs'], ['vlans', 'VLANs'], ['vrfs', 'VRFs'], ['oauth', 'OAuth'], ['opc', 'OPc'], ['pagerduty', 'PagerDuty'], ['xpath', 'XPath']]);
 
 export function isAbbreviation(word: string): boolean {
   return CAPITALS.has(word.toLowerCase());

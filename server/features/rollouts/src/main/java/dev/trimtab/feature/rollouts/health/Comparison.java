@@ -1,5 +1,13 @@
 package dev.trimtab.feature.rollouts.health;
 
+import java.util.stream.Collectors;
+
+import com.google.common.base.Suppliers;
+
+import java.util.Set;
+
+import java.util.function.Supplier;
+
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
@@ -28,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class Comparison {
     static final String NO_DATA = "no data";
     static final String NO_FAULT = "none";
+
+    /** An entry that comes and goes has left if the others of its list are still reported. */
+    private static final Item GONE = new Item("gone", Tone.NEUTRAL);
 
     private final Snapshot before;
     private final Snapshot now;
@@ -62,8 +73,12 @@ public final class Comparison {
     private void compare(String target, String key, Check check) {
         Map<String, Item> present = now.items(target, key);
         List<Difference> own = new ArrayList<>();
+        Supplier<Set<Path>> reporting = Suppliers.memoize(() -> present.keySet().stream().map(Comparison::listOf).collect(Collectors.toSet()));
         check.items().forEach((path, was) -> {
             Item item = present.get(path);
+            if (item == null && check.kind() == Kind.ROAMING && reporting.get().contains(listOf(path))) {
+                item = GONE;
+            }
             if (item == null || item.tone() != Tone.GOOD) {
                 own.add(new Difference(
                         target,
@@ -85,6 +100,11 @@ public final class Comparison {
                 check.items().size() - own.size(),
                 null));
         differences.addAll(check.kind() == Kind.ROAMING && !own.isEmpty() ? tolerating(check, own) : own);
+    }
+
+    /** The node that has the list of an entry. */
+    private static Path listOf(String entry) {
+        return Path.parse(entry).parent();
     }
 
     private Verdict verdict(String target, Check check, Path path, @Nullable Item item) {
@@ -138,14 +158,14 @@ public final class Comparison {
     /** The share is that of one list, such as the phones of one site. */
     private List<Difference> tolerating(Check check, List<Difference> own) {
         Multiset<Path> all = HashMultiset.create(Iterables.transform(
-                check.items().keySet(), path -> Path.parse(path).parent()));
+                check.items().keySet(), Comparison::listOf));
         Multiset<Path> lost = own.stream()
                 .filter(one -> one.verdict().counts())
-                .map(one -> Path.parse(one.path()).parent())
+                .map(one -> listOf(one.path()))
                 .collect(ImmutableMultiset.toImmutableMultiset());
         return own.stream()
                 .map(one -> {
-                    Path list = Path.parse(one.path()).parent();
+                    Path list = listOf(one.path());
                     return one.verdict().counts() && lost.count(list) * 100L <= (long) all.count(list) * gate.maxLoss()
                             ? one.judged(Verdict.TOLERATED)
                             : one;
