@@ -130,7 +130,12 @@ test("with an administrator's token", async t => {
 
   await t.test('it sees drift, and that a backend would refuse a proposal', async () => {
     const [target, path] = ['lyon-spine-2', '/interfaces/interface[name=eth1]/mtu'];
-    execFileSync('python', [fileURLToPath(new URL('colleague.py', import.meta.url)), target, '/interfaces/interface[name=eth1]', '{"mtu": 1400}']);
+    execFileSync('python', [
+      fileURLToPath(new URL('colleague.py', import.meta.url)),
+      target,
+      '/interfaces/interface[name=eth1]',
+      '{"mtu": 1400}',
+    ]);
 
     assert.equal((await ask('drift', { target, path })).edits[0].before, 1400);
     assert.deepEqual((await ask('drift', { target, path: '/system' })).edits, []);

@@ -54,7 +54,9 @@ import { ProblemNote } from '../ui/problem-note';
         }
         <div class="row">
           @if (editsValues(one.field)) {
-            <button class="button main" [disabled]="attempt.isBusy()">{{ how() === 'add' ? 'Add to' : 'Remove from' }} {{ count() }}</button>
+            <button class="button main" [disabled]="attempt.isBusy()">
+              {{ how() === 'add' ? 'Add to' : 'Remove from' }} {{ count() }}
+            </button>
           } @else {
             <button class="button main" [disabled]="attempt.isBusy()">
               {{ one.field.required || isSet(one.field, one.document.draft()) ? 'Set it in' : 'Remove it from' }} {{ count() }}
@@ -69,7 +71,6 @@ import { ProblemNote } from '../ui/problem-note';
     ':host { display: grid; gap: 14px; max-width: 560px; padding-bottom: 6px; } label { display: block; margin-bottom: 4px; font-weight: 550; }',
 })
 export class EditTogether {
-  
   private readonly injector = inject(Injector);
   readonly entries = input.required<{ target: string; path: Path }[]>();
   readonly fields = input.required<Field[]>();

@@ -16,7 +16,15 @@ export async function addImporting(injector: Injector, operations: Operation[]):
     const data = Problem.from(error).importable;
     if (!data.length) throw error;
     const look = { width: '560px', maxWidth: 'calc(100vw - 16px)', ariaLabel: 'Import first' };
-    if (!(await firstValueFrom(injector.get(MatDialog).open(ImportOffer, { data, ...look }).afterClosed()))) return false;
+    if (
+      !(await firstValueFrom(
+        injector
+          .get(MatDialog)
+          .open(ImportOffer, { data, ...look })
+          .afterClosed(),
+      ))
+    )
+      return false;
     await basket.add(operations.map(operation => ({ ...operation, import: true })));
   }
   return true;

@@ -25,7 +25,20 @@ import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [AcceptEffects, Ago, ConfirmWithin, EditGroups, EditsTable, EffectsNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, WarningsNote],
+  imports: [
+    AcceptEffects,
+    Ago,
+    ConfirmWithin,
+    EditGroups,
+    EditsTable,
+    EffectsNote,
+    OverwritesNote,
+    Pill,
+    ProblemNote,
+    RefusalsNote,
+    RouterLink,
+    WarningsNote,
+  ],
   templateUrl: './approval.html',
   styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })

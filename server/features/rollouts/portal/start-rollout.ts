@@ -46,7 +46,14 @@ export class StartRollout {
   protected readonly someNames = someNames;
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   private readonly operations = computed(() =>
-    this.basket.changes().map(({ operation, target, path, value }) => ({ operation, target, path, ...(operation === 'move' ? (value as object) : { value }) })),
+    this.basket
+      .changes()
+      .map(({ operation, target, path, value }) => ({
+        operation,
+        target,
+        path,
+        ...(operation === 'move' ? (value as object) : { value }),
+      })),
   );
   private readonly targets = computed(() => new Set(this.operations().map(({ target }) => target)));
   protected readonly isOffered = computed(() => this.targets().size > 0 && !this.targets().has(SYSTEM));
@@ -71,7 +78,8 @@ export class StartRollout {
     loader: async () => (await this.configurations.list<{ name: string }>(SYSTEM, POLICIES, { fields: 'name' })).entries,
   });
   protected readonly plan = resource({
-    params: () => (this.way() && this.isOffered() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined),
+    params: () =>
+      this.way() && this.isOffered() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined,
     loader: async ({ params: { way, wanted, pace } }) => {
       if (way === 'verify') {
         const { changed, watched, unwatched, warnings } = await this.api.verify(wanted, '', true);

@@ -21,33 +21,52 @@ const LISTED_MAX = 50;
     </div>
     <table class="table folds">
       <thead>
-        <tr><th>Watched</th><th>Before</th><th>After</th>@if (isUndone()) { <th>After the undo</th> }</tr>
+        <tr>
+          <th>Watched</th>
+          <th>Before</th>
+          <th>After</th>
+          @if (isUndone()) {
+            <th>After the undo</th>
+          }
+        </tr>
       </thead>
       <tbody>
         @for (total of one.totals; track total.what) {
           <tr>
-            <td><b>{{ total.what }}</b></td>
+            <td>
+              <b>{{ total.what }}</b>
+            </td>
             <td data-label="Before">{{ total.before }}</td>
             <td data-label="After">{{ total.after }}</td>
-            @if (isUndone()) { <td data-label="After the undo">{{ total.afterUndo }}</td> }
+            @if (isUndone()) {
+              <td data-label="After the undo">{{ total.afterUndo }}</td>
+            }
           </tr>
         }
         @for (row of listed(); track $index) {
           <tr>
             <td>
-              <tt-pill [tone]="row.stillBroken ? 'bad' : words.verdict[row.verdict].tone">{{ row.stillBroken ? 'still broken' : words.verdict[row.verdict].text }}</tt-pill>
+              <tt-pill [tone]="row.stillBroken ? 'bad' : words.verdict[row.verdict].tone">{{
+                row.stillBroken ? 'still broken' : words.verdict[row.verdict].text
+              }}</tt-pill>
               <tt-place-link [target]="row.target" [path]="row.place">{{ row.target }} {{ row.keys }}</tt-place-link>
               <span class="soft"> {{ row.what }}</span>
             </td>
             <td data-label="Before">{{ row.before }}</td>
             <td data-label="After">{{ row.after }}</td>
-            @if (isUndone()) { <td data-label="After the undo">{{ row.afterUndo }}</td> }
+            @if (isUndone()) {
+              <td data-label="After the undo">{{ row.afterUndo }}</td>
+            }
           </tr>
         }
       </tbody>
     </table>
-    @if (one.unlisted || one.differences.length > listed().length) { <p class="soft">More differences are not listed, or not for you to read.</p> }
-    @for (line of one.unwatched; track $index) { <p class="soft">Not watched {{ line }}.</p> }
+    @if (one.unlisted || one.differences.length > listed().length) {
+      <p class="soft">More differences are not listed, or not for you to read.</p>
+    }
+    @for (line of one.unwatched; track $index) {
+      <p class="soft">Not watched {{ line }}.</p>
+    }
   `,
   styles: ':host { display: grid; gap: 6px; } td { overflow-wrap: anywhere; } td tt-pill { margin-right: 6px; }',
 })

@@ -24,16 +24,29 @@ const TIMES = [
     </label>
     <details>
       <summary>Other targets, and expected losses</summary>
-      <label>Also watch <input #watch class="input" maxlength="1024" placeholder="role=spine" (change)="change({ watch: watch.value.trim() || undefined })" /></label>
+      <label
+        >Also watch
+        <input #watch class="input" maxlength="1024" placeholder="role=spine" (change)="change({ watch: watch.value.trim() || undefined })"
+      /></label>
       <label>
         Expected losses, one on each line
-        <textarea #losses class="input" rows="2" placeholder="A path, an alarm's type, a compliance rule, or login" (change)="expect(losses.value)"></textarea>
+        <textarea
+          #losses
+          class="input"
+          rows="2"
+          placeholder="A path, an alarm's type, a compliance rule, or login"
+          (change)="expect(losses.value)"
+        ></textarea>
       </label>
     </details>
     @if (plan(); as planned) {
       <ul aria-label="Watched">
-        @for (line of planned.watched; track $index) { <li>{{ line }}</li> }
-        @for (line of planned.unwatched; track $index) { <li class="soft">Not watched {{ line }}</li> }
+        @for (line of planned.watched; track $index) {
+          <li>{{ line }}</li>
+        }
+        @for (line of planned.unwatched; track $index) {
+          <li class="soft">Not watched {{ line }}</li>
+        }
       </ul>
     }
   `,

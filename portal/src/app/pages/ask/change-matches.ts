@@ -23,7 +23,12 @@ import { ProblemNote } from '../../ui/problem-note';
         </div>
       }
       @if (inserts() && found.ordered; as schema) {
-        <tt-insert-entry [entries]="found.entries" [schema]="schema" (done)="router.navigate(['/changes'])" (cancelled)="cancelled.emit()" />
+        <tt-insert-entry
+          [entries]="found.entries"
+          [schema]="schema"
+          (done)="router.navigate(['/changes'])"
+          (cancelled)="cancelled.emit()"
+        />
       } @else if (found.fields.length) {
         <tt-edit-together
           [entries]="found.entries"

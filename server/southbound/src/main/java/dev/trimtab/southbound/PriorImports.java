@@ -115,7 +115,9 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
         try {
             found = read(device, present);
         } catch (FailureException e) {
-            if (operations.stream().allMatch(one -> one instanceof Operation.Values values && !values.isRemoval())) {
+            if (missing.areOnlyLeafLists()
+                    && operations.stream()
+                            .allMatch(one -> one instanceof Operation.Values values && !values.isRemoval())) {
                 return Optional.empty(); // delivery merges the added values when the device answers
             }
             throw new Failure.FailedPrecondition(

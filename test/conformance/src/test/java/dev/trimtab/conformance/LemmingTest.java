@@ -116,6 +116,20 @@ class LemmingTest {
         String edit = """
             {"operations": [{"operation": "%s", "target": "leaf", "path": "%s/trunk-vlans", "value": %d}]}""";
 
+        await().atMost(SETTLED)
+                .until(() -> send("GET", TARGET + "/drift", "").path("known").asBoolean());
+
+        // These revisions of the models have conditions that are never true.
+        assertThat(clients.rest("POST", "/api/v1/transactions", edit.formatted("add", vlan, 1030), "")
+                        .status())
+                .isEqualTo(422);
+        assertThat(send("GET", TARGET + "/data?path=/", "").toString()).doesNotContain("trunk");
+        String rule = "when-fef44800:/interfaces/interface/ethernet/switched-vlan/config/trunk-vlans";
+        clients.set(
+                "system",
+                "/system/models/model[name=openconfig][version=1.0.0]/waiver[rule=" + rule + "]",
+                "{\"reason\": \"it lacks ../\"}");
+
         JsonNode added = send("POST", "/api/v1/transactions", edit.formatted("add", vlan, 1030));
         await().atMost(SETTLED)
                 .untilAsserted(() -> assertThat(device.configuration(vlan)).contains("1010", "1020", "1030"));

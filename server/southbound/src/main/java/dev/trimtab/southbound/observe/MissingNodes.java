@@ -57,6 +57,11 @@ public final class MissingNodes {
         return places.isEmpty() && values.isEmpty();
     }
 
+    /** Whether only leaf-lists are missing, and nothing around them. */
+    public boolean areOnlyLeafLists() {
+        return values.isEmpty() && leafLists.containsAll(places);
+    }
+
     /** An operation that does not fit the model refers to nothing; the commit says what is wrong with it. */
     public void add(Operation operation) {
         Instance at;

@@ -33,7 +33,6 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.Expansion;
@@ -74,7 +73,6 @@ public final class Changes {
     private final TransactionJson json;
     private final RestSettings settings;
     private final ImportFirst importFirst;
-    private final Targets present;
     private final Supplier<EditSentences> sentences;
     private @Nullable VerifiedChanges verified;
 
@@ -92,7 +90,6 @@ public final class Changes {
         this.json = json;
         this.settings = settings;
         this.sentences = sentences;
-        this.present = kernel.targets();
         this.importFirst = new ImportFirst(backends.priorImports(), transactions, reads);
     }
 

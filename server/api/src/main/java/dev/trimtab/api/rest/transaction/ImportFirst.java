@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
@@ -23,9 +25,12 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.validation.BrokenRules;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.PriorImports;
 import dev.trimtab.southbound.PriorImports.Import;
 import dev.trimtab.southbound.diff.Nodes;
@@ -83,6 +88,12 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                     e.failure(),
                     Lists.transform(e.mistakes(), one -> one.numbered(number -> Math.max(0, number - count))));
         }
+        lineages.keySet()
+                .forEach(target -> requireNoMore(
+                        target,
+                        requireNonNull(first.targets().get(target)).model(),
+                        first.notices().brokenAt(target),
+                        whole.notices().brokenAt(target)));
         Map<TargetId, TargetChange> changes = new HashMap<>(whole.targets());
         first.targets()
                 .forEach((target, imported) -> changes.put(
@@ -93,6 +104,21 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                                 .withBroken(Map.of())
                                 .withWarning(sentence(all, "is imported first, and managed from then on"))),
                 Maps.transformValues(first.targets(), TargetChange::edits));
+    }
+
+    /** Refuses the violations that the change adds to those of its import. */
+    private static void requireNoMore(TargetId target, ModelId model, BrokenRules imported, BrokenRules both) {
+        List<Violation> added = both.listed().stream()
+                .filter(one -> both.counts().getOrDefault(one.rule(), 0)
+                        > imported.counts().getOrDefault(one.rule(), 0))
+                .filter(one -> !imported.listed().contains(one))
+                .map(one -> one.rule().contains(":")
+                        ? WaiverHint.addTo(one.violation(), model, one.rule())
+                        : one.violation())
+                .toList();
+        if (!added.isEmpty()) {
+            throw new Failure.Invalid(target, added).asException();
+        }
     }
 
     /** The difference between the configuration after an import and that after both. */

@@ -1,13 +1,6 @@
 package dev.trimtab.feature.rollouts.health;
 
-import java.util.stream.Collectors;
-
 import com.google.common.base.Suppliers;
-
-import java.util.Set;
-
-import java.util.function.Supplier;
-
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
@@ -27,8 +20,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +69,8 @@ public final class Comparison {
     private void compare(String target, String key, Check check) {
         Map<String, Item> present = now.items(target, key);
         List<Difference> own = new ArrayList<>();
-        Supplier<Set<Path>> reporting = Suppliers.memoize(() -> present.keySet().stream().map(Comparison::listOf).collect(Collectors.toSet()));
+        Supplier<Set<Path>> reporting = Suppliers.memoize(
+                () -> present.keySet().stream().map(Comparison::listOf).collect(Collectors.toSet()));
         check.items().forEach((path, was) -> {
             Item item = present.get(path);
             if (item == null && check.kind() == Kind.ROAMING && reporting.get().contains(listOf(path))) {
@@ -157,8 +154,8 @@ public final class Comparison {
 
     /** The share is that of one list, such as the phones of one site. */
     private List<Difference> tolerating(Check check, List<Difference> own) {
-        Multiset<Path> all = HashMultiset.create(Iterables.transform(
-                check.items().keySet(), Comparison::listOf));
+        Multiset<Path> all =
+                HashMultiset.create(Iterables.transform(check.items().keySet(), Comparison::listOf));
         Multiset<Path> lost = own.stream()
                 .filter(one -> one.verdict().counts())
                 .map(one -> listOf(one.path()))
