@@ -29,9 +29,11 @@
       failed_when: it.value.rule | map(attribute='name') | list != ['ssh', 'dns', 'deny-all']
     - name: The same task takes both away
       trimtab.control.config: {<<: *both, state: absent}
-    - trimtab.control.info: {path: "{{ eth1 }}/vlans"}
+    - name: The colleague's VLAN was never touched
+      trimtab.control.config: {operations: [{operation: remove, path: "{{ eth1 }}/vlans", value: [10]}]}
+      loop: [true, false]
       register: it
-      failed_when: it.value != [10]
+      failed_when: it is failed or it.changed != item
 
     - name: An account of somebody else is imported and deleted
       trimtab.control.config: {state: absent, operations: [{path: "/users/user[name=contractor]", import: true}]}

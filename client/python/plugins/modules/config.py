@@ -59,7 +59,8 @@ options:
         type: str
   state:
     description:
-      - With V(absent), each operation deletes the node at its path, and its value is ignored. V(add) removes its values.
+      - With V(absent), each operation deletes the node at its path, and its value is ignored.
+      - An operation V(add) then removes its values.
       - A path must then name a list entry or a leaf, or have no value.
     type: str
     choices: [present, absent]

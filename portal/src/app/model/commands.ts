@@ -17,12 +17,17 @@ export interface Command {
 
 const GNMI_PORT = 9339;
 
+/** A change of a change set as a request has it. The change set shows the position of a move as its value. */
+export function requestOf({ operation, target, path, value }: Operation): Operation {
+  return { operation, target, path, ...(operation === 'move' ? (value as object) : { value }) };
+}
+
 /** The same changes as commands that a person can paste into a shell. */
 export function commands(operations: Operation[], edits: Edit[], server: Server): Command[] {
-  const body = JSON.stringify({ operations: operations.map(({ operation, target, path, value }) => ({ operation, target, path, value })) }, null, 2);
+  const body = JSON.stringify({ operations: operations.map(requestOf) }, null, 2);
   const { protocol, hostname } = new URL(server.origin);
   const secrets = body.includes(JSON.stringify(MASK)) ? `. Write the secrets in the place of ${MASK}: they are not shown here.` : '';
-  return [
+  const all: Command[] = [
     { name: 'trimtab', text: withInput('./trimtab apply --yes -f -', body), needs: `Log in once: ./trimtab login --server ${server.origin} --user ${word(server.user)}${secrets}` },
     {
       name: 'curl',
@@ -35,6 +40,8 @@ export function commands(operations: Operation[], edits: Edit[], server: Server)
       needs: `PASSWORD is a variable of your shell. Each target is a change of its own, and gNMI is expected at port ${GNMI_PORT}${secrets || '.'}`,
     },
   ];
+  // gNMI can only write whole lists, which would delete the values of others.
+  return operations.some(({ operation }) => ['add', 'remove', 'move'].includes(operation)) ? all.slice(0, -1) : all;
 }
 
 function withInput(command: string, input: string): string {

@@ -35,6 +35,7 @@ export async function addImporting(injector: Injector, operations: Operation[]):
   template: `
     <h2>Import first</h2>
     <p>The change refers to what the devices have and the configuration lacks. An import takes that now, and changes no device.</p>
+    <p>Trimtab manages it from then on. With the drift policy <i>correct</i>, it reverts what others change in it.</p>
     <ul>
       @for (place of listed; track $index) {
         <li>

@@ -4,6 +4,7 @@ import { Basket } from '@portal/api/basket';
 import { Configurations } from '@portal/api/configurations';
 import { SYSTEM } from '@portal/api/targets';
 import { INSTANCES } from '@portal/api/workflows';
+import { requestOf } from '@portal/model/commands';
 import { someNames } from '@portal/model/names';
 import { parsePath } from '@portal/model/path';
 import { writeAccess } from '@portal/ui/access';
@@ -45,16 +46,7 @@ export class StartRollout {
 
   protected readonly someNames = someNames;
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
-  private readonly operations = computed(() =>
-    this.basket
-      .changes()
-      .map(({ operation, target, path, value }) => ({
-        operation,
-        target,
-        path,
-        ...(operation === 'move' ? (value as object) : { value }),
-      })),
-  );
+  private readonly operations = computed(() => this.basket.changes().map(requestOf));
   private readonly targets = computed(() => new Set(this.operations().map(({ target }) => target)));
   protected readonly isOffered = computed(() => this.targets().size > 0 && !this.targets().has(SYSTEM));
   protected readonly offersWaves = computed(() => this.write() === 'all' && this.targets().size > 1);

@@ -16,7 +16,9 @@ public final class VerifyOption extends Arguments {
             "compares health, alarms and a new login before and after the change, and undoes it if something has stopped working");
     private final Supplier<Long> settle = seconds(
             "--settle TIME", "with --verify: how long the change settles before the comparison; 30s by default");
-    private final Supplier<String> watch = option("--watch SELECTOR", "with --verify: also compares these targets");
+    private final Supplier<String> watch = option(
+            "--watch SELECTOR",
+            "with --verify: also compares the targets with these labels, such as role=spine or trimtab/name=r2");
     private final Supplier<List<String>> expected = repeatedOption(
             "--expect-loss WHAT",
             "with --verify: what may stop working; a path, an alarm's type, a compliance rule, or login");

@@ -36,8 +36,10 @@ public final class PendingCommands {
                 list -> PageOptions.withTotal(table(PendingCommitsDto.of(list).commits()), list, "commits"));
         ShowVerb.addTo(pending, Names.PENDING_COMMITS, "pending commit", "ID");
 
-        new Decision(pending.verb("confirm", "Keeps the change, and unlocks its targets."))
-                .sends(id -> Call.of(TransactionsApi.CONFIRM_COMMIT, id), _ -> "is confirmed");
+        var confirm = new Decision(pending.verb("confirm", "Keeps the change, and unlocks its targets."));
+        confirm.sends(
+                id -> Call.of(TransactionsApi.CONFIRM_COMMIT, id),
+                _ -> confirmed(confirm.id().get()));
         new Decision(pending.verb("cancel", "Undoes the change now, and unlocks its targets."))
                 .sends(id -> Call.of(TransactionsApi.CANCEL_COMMIT, id), undo -> cancelled(ApiChangeDto.of(undo)));
 
@@ -67,6 +69,13 @@ public final class PendingCommands {
                             .json(api),
                     answer -> Lines.of("commit {} {}", id.get(), outcome.apply(answer)));
         }
+    }
+
+    private static String confirmed(String id) {
+        return id.startsWith("rollout-")
+                ? "is confirmed, but its rollout may still undo it. To end that: trimtab rollouts abort "
+                        + id.substring("rollout-".length()) + " --keep -m WHY"
+                : "is confirmed";
     }
 
     private static String cancelled(ApiChangeDto undo) {

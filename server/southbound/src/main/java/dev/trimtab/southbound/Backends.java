@@ -2,6 +2,7 @@ package dev.trimtab.southbound;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.read.AnswerSource;
@@ -18,6 +19,7 @@ import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.state.Accounting;
+import dev.trimtab.southbound.state.FreshState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,17 @@ public interface Backends extends AnswerSource {
                 .map(BackendController::logIn)
                 .reduce((one, other) ->
                         new Login(one.isTried && other.isTried, one.failure.isEmpty() ? other.failure : one.failure));
+    }
+
+    /** Asks a target's only device for its state at some nodes. Blocks. */
+    default FreshState readState(TargetView target, List<Path> nodes) {
+        List<BackendController> all = of(target.snapshot().target());
+        return all.size() == 1 && all.getFirst().isDevice()
+                ? all.getFirst()
+                        .backend()
+                        .map(device -> FreshState.read(device, target, nodes))
+                        .orElse(FreshState.NONE)
+                : FreshState.NONE;
     }
 
     /** Whether each of its backends is known to undo an unconfirmed commit by itself. */

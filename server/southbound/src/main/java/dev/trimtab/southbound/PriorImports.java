@@ -14,8 +14,10 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.records.ManagementPolicy;
@@ -40,9 +42,15 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
      * The import of one target.
      *
      * @param places the imported entries and leaf-lists
+     * @param isEnforced whether the server will revert what others change there
      */
     public record Import(
-            TargetId target, Revision revision, Lineage lineage, List<Path> places, List<Operation> operations) {}
+            TargetId target,
+            Revision revision,
+            Lineage lineage,
+            List<Path> places,
+            List<Operation> operations,
+            boolean isEnforced) {}
 
     /**
      * The imports that some operations need. Adding, removing and moving always import what they refer to.
@@ -72,6 +80,56 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                 .toList();
     }
 
+    /**
+     * A wildcard stands for the leaf-lists that are configured. This refuses the edits of which a device has further ones.
+     *
+     * @param patterns edits of leaf-lists with wildcards in their paths, each for one target
+     */
+    public void requireAllReached(Principal principal, List<Operation> patterns) {
+        patterns.stream()
+                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, edit -> unreached(principal, edit)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .ifPresent(reason -> {
+                    throw new Failure.FailedPrecondition(reason).asException();
+                });
+    }
+
+    private Optional<String> unreached(Principal principal, Operation edit) {
+        BackendController device = device(edit.target()).orElse(null);
+        VisibleTarget reader = device == null
+                ? null
+                : reads.find(principal, Action.READ, edit.target()).orElse(null);
+        if (device == null || reader == null) {
+            return Optional.empty();
+        }
+        TargetSnapshot present = reader.view().snapshot();
+        TargetSnapshot shown;
+        try {
+            shown = read(device, present).snapshot(present);
+        } catch (FailureException e) {
+            return Optional.of("nothing is changed, because * depends on what the device of target " + edit.target()
+                    + " has, and that cannot be read: " + e.failure().message());
+        }
+        return Nodes.at(shown, edit.path()).stream()
+                .map(list -> list.instance().path())
+                .filter(list -> Nodes.at(present, list).isEmpty()
+                        && reader.visibility().withSecretEntries().seesAllOf(list))
+                .findFirst()
+                .map(list -> "nothing is changed, because * reaches only imported leaf-lists, and the device of target "
+                        + edit.target() + " also has " + list + ". Name the entries, or first run: trimtab import "
+                        + edit.target() + " --path '"
+                        + Path.of(new PathElement(list.elements().getFirst().name())) + "'");
+    }
+
+    private Optional<BackendController> device(TargetId target) {
+        return backends.of(target).stream()
+                .filter(one -> one.isDevice()
+                        && !one.connection().isObserved()
+                        && !ManagementPolicy.of(one.connection()).writesUnread())
+                .findFirst();
+    }
+
     /** Whether an operation is about some values or entries among those that a list has. */
     public static boolean isRelative(Operation operation) {
         return operation instanceof Operation.Values || operation instanceof Operation.Move;
@@ -88,12 +146,7 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
 
     private Optional<Import> of(Principal principal, List<Operation> operations) {
         TargetId target = operations.getFirst().target();
-        BackendController device = backends.of(target).stream()
-                .filter(one -> one.isDevice()
-                        && !one.connection().isObserved()
-                        && !ManagementPolicy.of(one.connection()).writesUnread())
-                .findFirst()
-                .orElse(null);
+        BackendController device = device(target).orElse(null);
         VisibleTarget reader = device == null
                 ? null
                 : reads.find(principal, Action.READ, target).orElse(null);
@@ -126,6 +179,10 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                                     + e.failure().message())
                     .asException();
         }
+        missing.mistake(found.snapshot(present), operations).ifPresent(reason -> {
+            throw new Failure.FailedPrecondition("nothing is changed, because at target " + target + " " + reason)
+                    .asException();
+        });
         // What was deleted here and has not left the device yet is no colleague's.
         MissingNodes.Found shown = missing.at(found, device.sent());
         return Optional.of(new Import(
@@ -133,7 +190,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                         present.revision(),
                         Lineage.importFrom(device.id().name()).merging(shown.merged()),
                         shown.places(),
-                        shown.operations()))
+                        shown.operations(),
+                        ManagementPolicy.of(device.connection()).correctsDrift()))
                 .filter(one -> !one.operations().isEmpty());
     }
 

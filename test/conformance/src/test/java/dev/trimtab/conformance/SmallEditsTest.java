@@ -67,9 +67,11 @@ class SmallEditsTest {
     @Test
     void otherValuesStayThroughAnAddACorrectionAndAnUndo() throws IOException {
         JsonNode preview = send("POST", TRANSACTIONS + "?dry-run=true", body("add", VLANS, "'value': 30"));
-        assertThat(preview.at("/targets/0/edits/0/after").toString()).contains("10", "20", "30");
+        assertThat(preview.at("/targets/0/edits/0/after").toString()).isEqualTo("[30]");
+        assertThat(preview.path("previews").toString()).contains("10", "20");
         assertThat(preview.at("/warnings/0").asText())
-                .startsWith("/interfaces/interface[name=eth1] of " + target + " is imported first");
+                .startsWith("/interfaces/interface[name=eth1] of " + target + " is imported first")
+                .contains("reverts what others change");
         assertThat(send("GET", "/api/v1/targets/" + target + "/data?content=config", "")
                         .toString())
                 .doesNotContain("eth1");
@@ -192,13 +194,35 @@ class SmallEditsTest {
                 .hasSize(1);
 
         send("POST", set + "/operations", body("add", VLANS, "'value': 30, 'import': true"));
-        send("POST", set + "/operations", body("remove", VLANS, "'value': 10"));
+        send("POST", set + "/operations", body("remove", VLANS, "'value': 10, 'import': true"));
         send("POST", set + "/operations", body("move", "/acl/rule[name=ssh]", "'insert': 'last', 'import': true"));
         change("add", VLANS, "'value': 40");
         send("POST", set + "/commit", "{}");
 
         assertThat(vlans()).containsExactly(20, 30, 40);
         assertThat(names("rule")).containsExactly("deny-all", "ssh");
+    }
+
+    @Test
+    void valueThatAColleagueRemovesAfterwardsStaysRemoved() throws IOException {
+        change("add", VLANS, "'value': 30");
+        device.configure(target, VLANS, "[20, 30]");
+
+        assertThat(send("GET", "/api/v1/targets/" + target + "/drift", "").path("edits"))
+                .isEmpty();
+        send("POST", "/api/v1/targets/" + target + "/drift/correct", "");
+        change("add", VLANS, "'value': 40");
+        assertThat(vlans()).containsExactly(20, 30, 40);
+    }
+
+    @Test
+    void editThatWouldMissItsListIsRefused() {
+        assertThat(refusal("add", "/interfaces/interface[name=eht1]/vlans", "'value': 30"))
+                .contains("neither the configuration nor the device has");
+        change("add", "/interfaces/interface[name=eth2]/vlans", "'value': 10");
+
+        assertThat(refusal("remove", "/interfaces/interface[name=*]/vlans", "'value': 10"))
+                .contains("also has /interfaces/interface[name=eth1]/vlans");
     }
 
     @Test

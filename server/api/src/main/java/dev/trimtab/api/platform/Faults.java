@@ -7,7 +7,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the alarms and the broken compliance rules of targets, without access control. Thread-safe. */
-@FunctionalInterface
 public interface Faults {
     /**
      * An alarm, or a violation of a compliance rule.
@@ -28,4 +27,7 @@ public interface Faults {
     record Found(List<Fault> faults, boolean isComplete) {}
 
     Found at(Set<TargetId> targets);
+
+    /** Whether an alarm's type or a compliance rule has this name. */
+    boolean has(String name);
 }

@@ -3,6 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -33,7 +34,7 @@ final class ValueEdits {
     /** Where defaults are in use, they are the other values. */
     static void execute(Operation.Values operation, Step.Write step, LoadedModel model, TreeDraft draft) {
         SchemaNode schema = step.at().schema();
-        Function<Object, String> text = value -> LeafLists.text(schema, value);
+        Function<Object, String> text = value -> Mask.textOf(schema, value);
         List<Object> named = LeafLists.values(schema, step.node());
         List<Object> present =
                 LeafLists.values(schema, draft.read(step.at().id()).orElse(null));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /** One target's intended configuration and operational state at one moment; immutable. */
 public final class TargetView {
@@ -41,6 +42,11 @@ public final class TargetView {
     /** The same target with another configuration, and what it reports if that is of the same model. */
     public TargetView with(TargetSnapshot configuration) {
         return new TargetView(configuration, model().equals(configuration.model()) ? operational : null);
+    }
+
+    /** The same configuration with this state in place of all that was reported. */
+    public TargetView reporting(DataTreeSnapshot state) {
+        return new TargetView(intended, new OperationalSnapshot(state::readNode, time()));
     }
 
     @Nullable OperationalSnapshot operational() {

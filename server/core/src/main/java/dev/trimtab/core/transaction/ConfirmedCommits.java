@@ -203,13 +203,13 @@ public final class ConfirmedCommits {
     }
 
     /** Undoes such a commit at some targets, and confirms it at the others, in one step. After its deadline all of it is undone. Asks for no rights. */
-    public void settle(String id, long transaction, Predicate<TargetId> isUndone) {
+    public void settle(String id, long transaction, String why, Predicate<TargetId> isUndone) {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(stored, Source.EXPIRY, TIMER, "was not confirmed here", isUndone.or(_ -> isLate));
+                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
-                settle(id, transaction, isUndone);
+                settle(id, transaction, why, isUndone);
             }
         });
     }

@@ -289,7 +289,7 @@ final class Rollback {
                 LeafLists.values(schema, now),
                 values.apply(edit instanceof Edit.Put put ? put.json() : null),
                 values.apply(edit.before()),
-                value -> LeafLists.text(schema, value));
+                value -> Mask.textOf(schema, value));
         boolean isEntryGone = now == null
                 && Stream.iterate(edit.path().parent(), path -> !path.isRoot(), Path::parent)
                         .map(path -> PathResolver.resolve(present.model(), path))

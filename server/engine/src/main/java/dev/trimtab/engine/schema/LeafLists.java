@@ -1,7 +1,6 @@
 package dev.trimtab.engine.schema;
 
 import com.google.common.collect.Sets;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Value;
 import java.util.ArrayList;
@@ -61,11 +60,6 @@ public final class LeafLists {
         return node instanceof LeafSetNode<?> list
                 ? list.body().stream().<Object>map(NormalizedNode::body).toList()
                 : schema.defaults().stream().<Object>map(schema.type()::parse).toList();
-    }
-
-    /** A text that is equal for equal values, also of a binary type. */
-    public static String text(SchemaNode schema, Object value) {
-        return value instanceof Mask ? Mask.TEXT : schema.type().canonical(value);
     }
 
     /**

@@ -179,7 +179,7 @@ public interface Backend extends AutoCloseable {
         return false;
     }
 
-    /** As {@link #read}, of the state that an adapter reports. */
+    /** As {@link #read}, of the state. Empty for a backend that gives it only through {@link #refresh}. */
     default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
         return List.of();
     }

@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
@@ -159,7 +160,7 @@ public final class MergedLists {
                         after.stream(),
                         before.stream()
                                 .filter(value -> prior.contains(
-                                        NodeKey.ofValue(parent, at.schema(), LeafLists.text(at.schema(), value)))))
+                                        NodeKey.ofValue(parent, at.schema(), Mask.textOf(at.schema(), value)))))
                 .distinct()
                 .toList();
     }

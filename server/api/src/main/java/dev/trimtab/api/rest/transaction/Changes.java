@@ -101,7 +101,7 @@ public final class Changes {
     VerifiedChanges verified() {
         return Optional.ofNullable(verified)
                 .orElseThrow(
-                        () -> new Failure.Unsupported("this server is built without rollouts, which 'verify' needs")
+                        () -> new Failure.Unsupported("this server is built without the feature that verifies changes")
                                 .asException());
     }
 

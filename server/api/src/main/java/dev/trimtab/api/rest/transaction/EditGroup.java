@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Edits that differ only in their targets and keys. For one thread. */
@@ -31,7 +32,7 @@ final class EditGroup {
     /** The few values that a leaf-list gains and loses. */
     record Delta(Set<JsonNode> added, Set<JsonNode> removed) {
         /** Null for other nodes, for many values, and if the values that stay get another order. */
-        static @Nullable Delta of(@Nullable JsonNode before, @Nullable JsonNode after) {
+        static @Nullable Delta of(@Nullable JsonNode before, @Nullable JsonNode after, BooleanSupplier isOrdered) {
             if (!isLeafList(before) || !isLeafList(after)) {
                 return null;
             }
@@ -43,7 +44,8 @@ final class EditGroup {
             int size = delta.added.size() + delta.removed.size();
             return size > 0
                             && size <= FEW_VALUES
-                            && Iterables.elementsEqual(Sets.intersection(old, next), Sets.intersection(next, old))
+                            && (Iterables.elementsEqual(Sets.intersection(old, next), Sets.intersection(next, old))
+                                    || !isOrdered.getAsBoolean())
                     ? delta
                     : null;
         }
@@ -60,10 +62,10 @@ final class EditGroup {
     }
 
     /** A group of one edit, which is at {@code row} among those of all targets. */
-    EditGroup(String target, ApiEditDto edit, int row) {
+    EditGroup(String target, ApiEditDto edit, int row, EditSentences models) {
         first = edit;
         pattern = new ArrayList<>(Path.parse(edit.path()).elements());
-        delta = Delta.of(before(), after());
+        delta = Delta.of(before(), after(), () -> models.isOrdered(target, pattern()));
         targets.add(target);
         rows.add(row);
     }

@@ -63,7 +63,7 @@ record EditGroups(
             }
             for (ApiEditDto edit : target.editsOrEmpty()) {
                 for (ApiEditDto part : edit.entries() == null ? List.of(innermost(edit)) : edit.entriesOrEmpty()) {
-                    var one = new EditGroup(target.target(), part.withService(edit.service()), row);
+                    var one = new EditGroup(target.target(), part.withService(edit.service()), row, sentences);
                     groups.merge(one.kind(), one, EditGroup::add);
                 }
                 row++;

@@ -8,6 +8,7 @@ import com.google.common.base.Splitter;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
@@ -158,6 +159,14 @@ public final class EditSentences {
                 .toList();
         return names.size() + " "
                 + name(models.size() == 1 ? models.getFirst().orElse(null) : null, Path.ROOT, names.size() != 1);
+    }
+
+    /** Whether the order of a list matters; true if that is not known. */
+    boolean isOrdered(String target, Path list) {
+        return Optional.ofNullable(model(target))
+                .flatMap(one -> one.root().descendant(list))
+                .map(SchemaNode::orderedByUser)
+                .orElse(true);
     }
 
     /** Null for a target that the change adds. */

@@ -102,7 +102,8 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                 whole.withTargets(changes)
                         .withNotices(whole.notices()
                                 .withBroken(Map.of())
-                                .withWarning(sentence(all, "is imported first, and managed from then on"))),
+                                .withWarning(sentence(all, "is imported first, and managed from then on")
+                                        + enforcement(all))),
                 Maps.transformValues(first.targets(), TargetChange::edits));
     }
 
@@ -153,7 +154,18 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
         result.revisions().forEach(expected::replace);
         return new Committed(
                 new Changes.Request(request.principal(), request.operations(), expected, request.options()),
-                sentence(all, "was imported first, as transaction " + result.index()));
+                sentence(all, "was imported first, as transaction " + result.index()) + enforcement(all));
+    }
+
+    /** Names the harm of an import at a device that others configure too. */
+    private static String enforcement(List<Import> all) {
+        return all.stream()
+                .filter(Import::isEnforced)
+                .findFirst()
+                .map(one ->
+                        ". With the drift policy correct, Trimtab reverts what others change in what is imported. To prevent that: trimtab set -t system '/system/targets/target[name="
+                                + one.target() + "]/connection/drift' report")
+                .orElse("");
     }
 
     private static Command command(Principal principal, List<Import> all) {

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
  * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
  * @param importing the numbers of the operations that import first what only a device has
+ * @param valuePatterns the edits of leaf-lists that have wildcards, for each of their targets
  * @param verify the options of its verification; null for none
  */
 public record TransactionRequest(
@@ -50,6 +51,7 @@ public record TransactionRequest(
         boolean isExpanded,
         List<String> warnings,
         Set<Integer> importing,
+        List<Operation> valuePatterns,
         @Nullable JsonNode verify) {
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
@@ -79,6 +81,7 @@ public record TransactionRequest(
         boolean isExpanded = false;
         NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
         Set<Integer> importing = new HashSet<>();
+        List<Operation> valuePatterns = new ArrayList<>();
         int number = 0;
         for (JsonNode json : list) {
             number++;
@@ -101,6 +104,10 @@ public record TransactionRequest(
                 List<TargetId> targets = json.has("selector")
                         ? expansion.select(Selector.parse(json.path("selector").asText()))
                         : List.of(operation.target());
+                if (operation instanceof Operation.Values edit && Expansion.hasWildcard(edit)) {
+                    targets.forEach(target -> valuePatterns.add(
+                            new Operation.Values(target, edit.path(), edit.value(), edit.isRemoval())));
+                }
                 List<Operation> all = expand(operation, targets, expansion, warnings);
                 own.stream().skip(1).forEach(move -> all.addAll(expand(move, targets, expansion, new ArrayList<>())));
                 operations.put(number, all);
@@ -118,6 +125,7 @@ public record TransactionRequest(
                 isExpanded,
                 warnings,
                 importing,
+                valuePatterns,
                 body.get("verify"));
         if (body.has("matched")
                 && mistakes.isEmpty()
@@ -140,7 +148,7 @@ public record TransactionRequest(
         }
         if (!unmatched.isEmpty()) {
             String sentence = operation.path()
-                    + (operation instanceof Operation.Values ? " matches no configured leaf-list" : " matches no entry")
+                    + (operation instanceof Operation.Values ? " matches no imported leaf-list" : " matches no entry")
                     + " in target " + unmatched.getFirst()
                     + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : "");
             if (all.isEmpty()) {

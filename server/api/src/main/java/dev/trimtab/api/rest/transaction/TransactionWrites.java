@@ -163,6 +163,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         var change = new Changes.Request(principal, operations, request.expected(), options);
         try {
             if (request.mistakes().isEmpty()) {
+                changes.importFirst().imports().requireAllReached(principal, request.valuePatterns());
                 return commit(changes, change, request.imports(), assumesImport);
             }
             changes.examine(change);

@@ -192,7 +192,11 @@ public final class AlarmsFeature implements Feature {
     public Optional<Faults> faults() {
         Running now = running.get();
         return Optional.of(new TargetFaults(
-                kernel.targets(), now.list(), now.sources(), configured().compliance()));
+                kernel.targets(),
+                now.list(),
+                now.sources(),
+                now.types().keySet(),
+                configured().compliance()));
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.trimtab.feature.alarms.compliance.ComplianceRule;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmList;
 import dev.trimtab.feature.alarms.list.Sources;
-import dev.trimtab.feature.alarms.site.SessionAlarms;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.RowQuestion;
 import dev.trimtab.queries.search.Found;
@@ -19,7 +18,8 @@ import java.util.List;
 import java.util.Set;
 
 /** The open alarms of targets that are worse than a warning, and their violations of compliance rules. */
-record TargetFaults(Targets targets, AlarmList list, Sources sources, List<ComplianceRule> rules) implements Faults {
+record TargetFaults(Targets targets, AlarmList list, Sources sources, Set<String> types, List<ComplianceRule> rules)
+        implements Faults {
     @Override
     public Found at(Set<TargetId> some) {
         List<Fault> faults = new ArrayList<>();
@@ -27,8 +27,7 @@ record TargetFaults(Targets targets, AlarmList list, Sources sources, List<Compl
             AlarmId id = alarm.id();
             if (some.contains(id.target())
                     && alarm.needsSomebody()
-                    && alarm.severity().isAbove(Severity.WARNING)
-                    && !SessionAlarms.followsSuspension(id.type())) {
+                    && alarm.severity().isAbove(Severity.WARNING)) {
                 faults.add(new Fault(
                         id.target(),
                         id.resource().path().toString(),
@@ -40,6 +39,12 @@ record TargetFaults(Targets targets, AlarmList list, Sources sources, List<Compl
         }
         rules.forEach(rule -> faults.addAll(violations(rule, some)));
         return new Found(faults, sources.unchecked().isEmpty());
+    }
+
+    @Override
+    public boolean has(String name) {
+        return types.contains(name)
+                || rules.stream().anyMatch(rule -> rule.name().equals(name));
     }
 
     /** The rule's own check runs in the background, and may not have seen the last change yet. */

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether a change can be verified, and shows people the plans and the results. Thread-safe. */
 record HealthChecks(Kernel kernel, Subjects subjects) {
@@ -48,6 +49,11 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         Subject subject = subject(author, next);
         if (subject.verifier().isPresent()) {
             requireUndoable(result);
+            if (!next.watchOrNone().mayLock()
+                    && subject.policy().confirmWithin().isPresent()) {
+                throw refusal(
+                        "the lock of the policy's confirm-within would make the suspension of a SIM card wait; choose a policy without it");
+            }
         }
         List<String> away = OnTargets.names(
                 subject.members().stream().filter(Member::isAbsent).toList());
@@ -112,7 +118,19 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         return new Plan(
                 report.watched(baseline, verifier.gate()),
                 unwatched,
-                report.idleExpectations(baseline, verifier.gate()));
+                Stream.concat(
+                                report.idleExpectations(baseline, verifier.gate()).stream(),
+                                unknownNames(verifier.gate()))
+                        .toList());
+    }
+
+    private Stream<String> unknownNames(HealthGate gate) {
+        return gate.expected().stream()
+                .filter(name -> !name.startsWith("/")
+                        && !name.equals(HealthGate.LOGIN)
+                        && !subjects.verifications.isFault(name))
+                .map(name -> "the expected loss '" + name
+                        + "' is no path, no type of alarm, no compliance rule and not 'login'");
     }
 
     private static FailureException refusal(String reason) {

@@ -126,7 +126,7 @@ abstract class OnTargets implements Subject {
         return poll.backends().lastDrift(target).stream()
                 .flatMap(one -> one.drift().stream())
                 .flatMap(drift -> Stream.concat(drift.edits().stream(), drift.unfit().stream()))
-                .filter(edit -> !poll.order().merges(member, edit.path()))
+                .filter(edit -> !poll.order().keeps(member, edit.path()))
                 .anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
     }
 
@@ -207,7 +207,11 @@ abstract class OnTargets implements Subject {
                                 .isPresent());
         lost.addAll(lockedOut);
         commits()
-                .settle(commitId(poll.instance()), wave, target -> lost.size() == sent.size() || lost.contains(target));
+                .settle(
+                        commitId(poll.instance()),
+                        wave,
+                        "was not confirmed here",
+                        target -> lost.size() == sent.size() || lost.contains(target));
         return sent.stream()
                 .filter(member -> lockedOut.contains(target(member)))
                 .toList();
@@ -288,7 +292,12 @@ abstract class OnTargets implements Subject {
     @Override
     public Result goBack(long transaction, String comment, ObjectNode answer) {
         verifier().ifPresent(one -> one.noteUncompared(transaction));
-        commits().settle(commitId(poll.instance()), transaction, _ -> true);
+        commits()
+                .settle(
+                        commitId(poll.instance()),
+                        transaction,
+                        "was taken back by rollout " + poll.instance(),
+                        _ -> true);
         return commit(List.of(), transaction, comment, noteUndone(transaction, answer));
     }
 

@@ -265,16 +265,15 @@ record Order(
                 .map(Path::parse);
     }
 
-    /** Whether it only adds and removes values of a leaf-list, so that the other values at a device stay. */
-    boolean merges(String member, Path list) {
-        List<Effect.Write> writes = writes(List.of(member)).stream()
-                .filter(write -> overlap(Path.parse(write.path()), list))
-                .toList();
-        return !writes.isEmpty()
-                && writes.stream()
+    /** Whether a device's drift at a node stays although the list around it changes, as it does for added values and placed entries. */
+    boolean keeps(String member, Path node) {
+        List<Effect.Write> all = writes(List.of(member));
+        return all.stream().map(Effect.Write::operation).anyMatch(Set.of("add", "remove", "move")::contains)
+                && all.stream()
+                        .filter(write -> overlap(Path.parse(write.path()), node))
                         .allMatch(write -> Set.of("add", "remove").contains(write.operation())
                                 && Path.parse(write.path()).elements().size()
-                                        == list.elements().size());
+                                        == node.elements().size());
     }
 
     /** The members that the selector of one of their operations no longer matches. */

@@ -30,6 +30,7 @@ public final class RolloutsFeature implements Feature {
     private static final String FIRST_ROLLING_CHANGE =
             "8223fd95d48e53d161781f8093ba4c2553f2ca3062738a03e0af16690eefd878";
 
+    private static final Duration RECHECK = Duration.ofSeconds(10);
     private static final Duration CLEAN_UP = Duration.ofMinutes(1);
 
     private final Subjects subjects;
@@ -94,9 +95,7 @@ public final class RolloutsFeature implements Feature {
                         CLEAN_UP,
                         () -> subjects.cleanUp(workflows.everyInstance().toList())),
                 Periodic.onLeader(
-                        "rollout-recovery",
-                        CLEAN_UP,
-                        () -> own.unrecovered().forEach(subjects.verifications::recheck)));
+                        "rollout-recovery", RECHECK, () -> own.unrecovered().forEach(subjects.verifications::recheck)));
     }
 
     @Override

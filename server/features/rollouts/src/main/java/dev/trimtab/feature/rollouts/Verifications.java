@@ -1,5 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.feature.rollouts.health.HealthReader;
 import dev.trimtab.feature.rollouts.health.Snapshot;
@@ -26,6 +28,8 @@ final class Verifications {
     final SideRecords<Snapshot> baselines;
     private final SideRecords<Verification> results;
     private final HealthReader.Sources sources;
+    private final Cache<String, Boolean> triedLogins =
+            CacheBuilder.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
 
     Verifications(HealthReader.Sources sources) {
         this.sources = sources;
@@ -39,6 +43,10 @@ final class Verifications {
 
     Optional<Suspensions> suspensions() {
         return sources.features().suspensions();
+    }
+
+    boolean isFault(String name) {
+        return sources.features().faults().filter(faults -> faults.has(name)).isPresent();
     }
 
     Optional<Verification> find(long transaction) {
@@ -63,7 +71,7 @@ final class Verifications {
                 .filter(result -> result.outcome() == Verification.Outcome.NOT_RECOVERED);
     }
 
-    /** Looks again at what an undo has not mended, so that its alarm clears. Blocks. */
+    /** Looks again at what an undo has not mended, so that its alarm clears. Logins are tried rarely, since a device may lock the account. Blocks. */
     void recheck(Verification result) {
         Function<Predicate<Verification.Difference>, Set<String>> targets = which -> result.stillBroken().stream()
                 .filter(which)
@@ -71,7 +79,8 @@ final class Verifications {
                 .collect(Collectors.toSet());
         Verification next = result.rechecked(reader(ChronoUnit.FOREVER.getDuration())
                 .state(targets.apply(one -> !one.target().equals(TargetId.SYSTEM.value())))
-                .logins(targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN))
+                .logins(targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN
+                        && triedLogins.asMap().putIfAbsent(one.target(), true) == null))
                 .snapshot());
         if (!next.equals(result)) {
             put(next);

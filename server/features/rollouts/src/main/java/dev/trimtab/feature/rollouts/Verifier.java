@@ -1,11 +1,13 @@
 package dev.trimtab.feature.rollouts;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Sets;
-import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.feature.rollouts.health.Comparison;
 import dev.trimtab.feature.rollouts.health.HealthGate;
 import dev.trimtab.feature.rollouts.health.HealthReader;
@@ -13,19 +15,16 @@ import dev.trimtab.feature.rollouts.health.Snapshot;
 import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.feature.rollouts.health.Verification.Outcome;
 import dev.trimtab.feature.rollouts.health.Verification.Verdict;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The health check of a rollout's gate, for one poll: what worked before a wave has to work after it. Source: ADR 154. */
 record Verifier(OnTargets.Poll poll, HealthGate gate) {
@@ -98,13 +97,13 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
             return Finding.WORKS;
         }
         HealthReader reader = state(baseline);
-        BiPredicate<String, Path> deleted = deletedBy(transaction);
+        Function<String, List<Edit>> edits = editsOf(List.of(transaction));
         var unasked =
-                new Comparison(baseline, reader.connections(baseline.logins()).snapshot(), gate, deleted);
+                new Comparison(baseline, reader.connections(baseline.logins()).snapshot(), gate, edits);
         if (!isLate && !unasked.has(Verdict.LOST) && unasked.has(Verdict.UNKNOWN)) {
             return Finding.OPEN;
         }
-        var whole = new Comparison(baseline, reader.logins(baseline.logins()).snapshot(), gate, deleted);
+        var whole = new Comparison(baseline, reader.logins(baseline.logins()).snapshot(), gate, edits);
         Finding finding =
                 whole.has(Verdict.LOST) ? Finding.LOST : whole.has(Verdict.UNKNOWN) ? Finding.UNKNOWN : Finding.WORKS;
         store().put(Verification.of(
@@ -119,12 +118,16 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         return store().reader(poll.policy().soakTime()).state(watched);
     }
 
-    private BiPredicate<String, Path> deletedBy(long transaction) {
-        Supplier<Map<TargetId, TargetChange>> changes = Suppliers.memoize(
-                () -> History.find(transaction, poll.kernel().store()).targets());
-        return (target, entry) -> Stream.ofNullable(changes.get().get(new TargetId(target)))
-                .flatMap(change -> change.edits().stream())
-                .anyMatch(edit -> edit instanceof Edit.Delete && edit.path().contains(entry));
+    /** The edits of some transactions by target. The log is read only if something has stopped working. */
+    private Function<String, List<Edit>> editsOf(List<Long> transactions) {
+        Supplier<ListMultimap<String, Edit>> all = Suppliers.memoize(() -> {
+            ListMultimap<String, Edit> edits = ArrayListMultimap.create();
+            transactions.forEach(index -> History.find(index, poll.kernel().store())
+                    .targets()
+                    .forEach((target, change) -> edits.putAll(target.value(), change.edits())));
+            return edits;
+        });
+        return target -> all.get().get(target);
     }
 
     /** Notes how it stands before the undo of a wave that was never compared. No login delays that undo. */
@@ -141,21 +144,25 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                                 baseline,
                                 state(baseline).connections(baseline.logins()).snapshot(),
                                 gate,
-                                deletedBy(transaction)))));
+                                editsOf(List.of(transaction))))));
     }
 
     /** The result of the last wave with how it stands after the undo, which is not stored yet. Empty if no wave was committed. Blocks. */
     Optional<Verification> afterUndo(boolean isLate) {
         var strict = new HealthGate(gate.settle(), gate.watch(), List.of(), gate.maxLoss());
+        // The baseline has what the earlier waves have added or switched on, and their undo takes that away.
+        Function<String, List<Edit>> undone = editsOf(poll.rollout().made().stream()
+                        .filter(index -> index < poll.rollout().lastForward())
+                        .toList())
+                .andThen(TreeEdits::reverse);
         return stored().flatMap(baseline -> store().find(poll.rollout().lastForward())
                 .map(result -> {
                     HealthReader reader = state(baseline).connections(baseline.logins());
-                    Verification unasked =
-                            result.undone(new Comparison(baseline, reader.snapshot(), strict, (_, _) -> false));
+                    Verification unasked = result.undone(new Comparison(baseline, reader.snapshot(), strict, undone));
                     return !isLate && unasked.outcome() == Outcome.NOT_RECOVERED
                             ? unasked
                             : result.undone(new Comparison(
-                                    baseline, reader.logins(baseline.logins()).snapshot(), strict, (_, _) -> false));
+                                    baseline, reader.logins(baseline.logins()).snapshot(), strict, undone));
                 }));
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.sims;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetView;
@@ -32,18 +33,25 @@ final class CardSuspensions implements Suspensions {
 
     @Override
     public Set<String> suspended(TargetView target) {
-        Set<String> devices = new HashSet<>();
+        Set<String> entries = new HashSet<>();
         DataNode.root(target, Content.CONFIG).entries("site", "site-id").forEach((id, site) -> {
-            Map<String, DataNode> cards = site.entries("sim-card", "sim-id");
+            Path place = Path.of(new PathElement("site", Map.of("site-id", id)));
+            Set<String> cards =
+                    Set.copyOf(Maps.filterValues(site.entries("sim-card", "sim-id"), CardSuspensions::isSuspended)
+                            .keySet());
+            cards.forEach(card -> entries.add(place.child(new PathElement("sim-card", Map.of("sim-id", card)))
+                    .toString()));
             site.entries("device", "device-id").forEach((name, device) -> {
-                DataNode card = cards.getOrDefault(device.text("sim-card"), DataNode.MISSING);
-                if (card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"))) {
-                    devices.add(Path.of(new PathElement("site", Map.of("site-id", id)))
-                            .child(new PathElement("device", Map.of("device-id", name)))
+                if (cards.contains(device.text("sim-card"))) {
+                    entries.add(place.child(new PathElement("device", Map.of("device-id", name)))
                             .toString());
                 }
             });
         });
-        return devices;
+        return entries;
+    }
+
+    private static boolean isSuspended(DataNode card) {
+        return card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"));
     }
 }

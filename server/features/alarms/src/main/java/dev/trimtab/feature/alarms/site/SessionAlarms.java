@@ -211,9 +211,4 @@ public final class SessionAlarms implements AlarmSource {
     public boolean isIdle() {
         return true;
     }
-
-    /** Whether alarms of a type are about the sessions of suspended cards. */
-    public static boolean followsSuspension(String type) {
-        return type.equals(NOT_ENDED.name());
-    }
 }

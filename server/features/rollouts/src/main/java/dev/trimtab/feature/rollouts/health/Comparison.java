@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Streams;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
@@ -21,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,17 +41,17 @@ public final class Comparison {
     private final Snapshot now;
     private final HealthGate gate;
     private final List<Path> expected;
-    private final BiPredicate<String, Path> isDeleted;
+    private final Function<String, List<Edit>> edits;
     private final List<Difference> differences = new ArrayList<>();
     private final List<Total> totals = new ArrayList<>();
 
-    /** Compares two snapshots; {@code isDeleted} selects the entries of a target that the change has deleted. */
-    public Comparison(Snapshot before, Snapshot now, HealthGate gate, BiPredicate<String, Path> isDeleted) {
+    /** Compares two snapshots; {@code edits} gives what was done to a target on purpose in between. */
+    public Comparison(Snapshot before, Snapshot now, HealthGate gate, Function<String, List<Edit>> edits) {
         this.before = before;
         this.now = now;
         this.gate = gate;
         this.expected = gate.expectedPaths();
-        this.isDeleted = isDeleted;
+        this.edits = edits;
         before.targets()
                 .forEach((target, checks) -> checks.forEach((key, check) -> {
                     if (check.kind() != Kind.FAULTS && !check.items().isEmpty()) {
@@ -105,10 +106,14 @@ public final class Comparison {
     }
 
     private Verdict verdict(String target, Check check, Path path, @Nullable Item item) {
-        if (check.kind() != Kind.LOGIN && isDeleted.test(target, path)) {
+        if (check.kind() != Kind.LOGIN
+                && edits.apply(target).stream()
+                        .anyMatch(edit ->
+                                edit instanceof Edit.Delete && edit.path().contains(path))) {
             return Verdict.DELETED;
         }
-        if (isInEntry(target, path, Tone.UNUSED::equals)) {
+        if (Snapshot.SUSPENDED.equals(item)
+                || entriesAround(target, path, Tone.UNUSED::equals).anyMatch(entry -> isEdited(target, entry))) {
             return Verdict.SWITCHED_OFF;
         }
         if (isExpected(check, path)) {
@@ -140,16 +145,20 @@ public final class Comparison {
         return name.substring(name.indexOf(':') + 1);
     }
 
-    /** Whether a node is in an entry, or is one, that has some tone now. */
-    private boolean isInEntry(String target, Path path, Predicate<Tone> tones) {
+    /** A port that a device switches off as a side effect is a loss. */
+    private boolean isEdited(String target, Path entry) {
+        return edits.apply(target).stream()
+                .anyMatch(edit -> entry.contains(edit.path()) || edit.path().contains(entry));
+    }
+
+    /** The entries that have some tone now, and that a node is in, or is. */
+    private Stream<Path> entriesAround(String target, Path path, Predicate<Tone> tones) {
         Collection<Check> checks = now.targets().getOrDefault(target, Map.of()).values();
         return Stream.iterate(path, at -> !at.isRoot(), Path::parent)
-                .map(Path::toString)
-                .flatMap(at -> checks.stream()
+                .filter(at -> checks.stream()
                         .filter(check -> check.kind() != Kind.FAULTS)
-                        .flatMap(check -> Stream.ofNullable(check.items().get(at))))
-                .map(Item::tone)
-                .anyMatch(tones);
+                        .flatMap(check -> Stream.ofNullable(check.items().get(at.toString())))
+                        .anyMatch(item -> tones.test(item.tone())));
     }
 
     /** The share is that of one list, such as the phones of one site. */
@@ -175,7 +184,10 @@ public final class Comparison {
         Map<String, Item> known = before.items(target, key);
         check.items().forEach((place, item) -> {
             Path path = Path.parse(place);
-            if (!known.containsKey(place) && !isInEntry(target, path, tone -> tone != Tone.GOOD)) {
+            if (!known.containsKey(place)
+                    && entriesAround(target, path, tone -> tone != Tone.GOOD)
+                            .findAny()
+                            .isEmpty()) {
                 differences.add(new Difference(
                         target,
                         key,

@@ -2,8 +2,10 @@ package dev.trimtab.feature.rollouts.health;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
 import dev.trimtab.api.platform.Faults;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.model.Hints;
@@ -12,7 +14,6 @@ import dev.trimtab.api.rest.overview.ListHealth.Tone;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -23,6 +24,7 @@ import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.state.FreshState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -48,6 +51,7 @@ public final class HealthReader {
     private final Duration settle;
     private final Map<LoadedModel, List<Watched>> byModel = new HashMap<>();
     private final Map<String, Map<String, Check>> targets = new TreeMap<>();
+    private final SetMultimap<String, String> suspended = HashMultimap.create();
     private final List<Gap> gaps = new ArrayList<>();
 
     /** Where the health comes from. */
@@ -72,7 +76,7 @@ public final class HealthReader {
                         watched(view.model()).stream()
                                 .map(list -> Path.parse(list.path))
                                 .toList()));
-        ask(lists.keySet(), target -> sources.backends.refresh(target, Objects.requireNonNull(lists.get(target))))
+        ask(lists.keySet(), target -> fetch(target, Objects.requireNonNull(lists.get(target))))
                 .forEach((target, fetched) -> all.findLoaded(target).ifPresent(view -> read(view, fetched)));
         sources.features.faults().ifPresent(faults -> add(faults.at(lists.keySet())));
         return this;
@@ -110,55 +114,99 @@ public final class HealthReader {
                 .filter(figure -> figure.path("path").asText().equals(list))
                 .map(figure -> figure.path("title").asText())
                 .findFirst()
-                .orElse(list + " " + good.title());
+                .orElseGet(() ->
+                        Optional.ofNullable(hints.get(list))
+                                        .map(hint -> hint.path("title").textValue())
+                                        .orElse(list) + " " + good.title());
     }
 
-    private void read(TargetView view, FetchedState fetched) {
-        String target = view.snapshot().target().value();
-        List<Watched> lists = watched(view.model());
-        String stale = staleness(view, fetched);
-        if (lists.isEmpty() || !stale.isEmpty()) {
-            gaps.add(new Gap(
-                    target, "its state, because " + (lists.isEmpty() ? "its model has no health hints" : stale)));
-            return;
+    private FreshState fetch(TargetId target, List<Path> lists) {
+        if (lists.isEmpty()) {
+            return FreshState.NONE;
         }
-        Set<String> suspended = sources.features
+        return sources.backends.refresh(target, lists).isLate()
+                ? new FreshState(null, true)
+                : sources.kernel
+                        .targets()
+                        .findLoaded(target)
+                        .map(view -> sources.backends.readState(view, lists))
+                        .orElse(FreshState.NONE);
+    }
+
+    private void read(TargetView view, FreshState fresh) {
+        String target = view.snapshot().target().value();
+        sources.features
                 .suspensions()
                 .filter(all -> all.arePossibleIn(view.model()))
-                .map(all -> all.suspended(view))
-                .orElse(Set.of());
+                .ifPresent(all -> suspended.putAll(target, all.suspended(view)));
+        List<Watched> lists = watched(view.model());
+        if (lists.isEmpty() || fresh.isUnanswered()) {
+            gaps.add(new Gap(
+                    target,
+                    "its state, because "
+                            + (lists.isEmpty() ? "its model has no health hints" : "the device does not answer")));
+            return;
+        }
         for (Watched list : lists) {
-            ListHealth.Result found = list.health.of(new VisibleTarget(view, Visibility.MASKED));
-            Map<String, Item> items = new LinkedHashMap<>();
-            found.entries()
-                    .forEach(entry -> entry.health()
-                            .ifPresent(
-                                    health -> items.put(entry.row().path(), new Item(health.title(), health.tone()))));
-            if (items.size() < found.entries().size()) {
-                gaps.add(new Gap(target, list.title + ", where no state is reported"));
+            List<ListHealth.Entry> entries = Optional.ofNullable(fresh.view())
+                    .map(asked -> entries(list, asked))
+                    .filter(found -> found.stream().anyMatch(HealthReader::isReported))
+                    .orElse(null);
+            if (entries == null && isSampledRarely(view)) {
+                gaps.add(
+                        new Gap(
+                                target,
+                                "\"" + list.title
+                                        + "\", because that is sampled less often than the change settles; let it settle longer"));
+            } else {
+                add(target, list, entries == null ? entries(list, view) : entries);
             }
-            items.replaceAll((path, item) -> suspended.contains(path) ? new Item("suspended", Tone.UNUSED) : item);
-            checks(target).put(list.path, new Check(list.kind, list.title, "", list.path, items));
         }
     }
 
-    /** Why the reported state may be from before the change; empty if it is not. */
-    private String staleness(TargetView view, FetchedState fetched) {
-        boolean isSampledRarely = sources
-                .kernel
-                .targets()
-                .settings(view.snapshot().target())
-                .stream()
+    private static List<ListHealth.Entry> entries(Watched list, TargetView view) {
+        return list.health.of(new VisibleTarget(view, Visibility.MASKED)).entries();
+    }
+
+    private static boolean isReported(ListHealth.Entry entry) {
+        return entry.health().filter(health -> health.tone() != Tone.UNUSED).isPresent();
+    }
+
+    private void add(String target, Watched list, List<ListHealth.Entry> entries) {
+        Map<String, Item> items = new LinkedHashMap<>();
+        boolean hasGap = false;
+        for (ListHealth.Entry entry : entries) {
+            String path = entry.row().path();
+            ListHealth.Health health = entry.health().orElse(null);
+            if (suspended.containsEntry(target, path)) {
+                items.put(path, Snapshot.SUSPENDED);
+            } else if (health != null) {
+                items.put(path, new Item(health.title(), health.tone()));
+            } else {
+                hasGap = true;
+            }
+        }
+        if (hasGap) {
+            gaps.add(new Gap(
+                    target,
+                    (items.isEmpty() ? "\"" : "those of \"")
+                            + list.title
+                            + (items.isEmpty() ? "\", because no state is reported" : "\" that report no state")));
+        }
+        checks(target).put(list.path, new Check(list.kind, list.title, "", list.path, items));
+    }
+
+    private boolean isSampledRarely(TargetView view) {
+        return sources.kernel.targets().settings(view.snapshot().target()).stream()
                 .flatMap(settings -> settings.backends().values().stream())
                 .anyMatch(connection -> connection.telemetry().interval().compareTo(settle) > 0);
-        if (isSampledRarely) {
-            return "it is sampled less often than the change settles";
-        }
-        return fetched.isLate() ? "the device does not answer in time" : "";
     }
 
     private void add(Faults.Found found) {
         for (Faults.Fault fault : found.faults()) {
+            if (suspended.containsEntry(fault.target().value(), fault.path())) {
+                continue;
+            }
             Path rule = fault.rule();
             String title = (rule == null ? "Alarm " : "Compliance rule ") + fault.name();
             checks(fault.target().value())

@@ -18,6 +18,8 @@ import java.util.Set;
 public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, Instant time) {
     static final String ROOT = Path.ROOT.toString();
 
+    static final Item SUSPENDED = new Item("suspended", Tone.UNUSED);
+
     /** What a check looks at. */
     public enum Kind {
         /** The entries of a list, each of which counts. */

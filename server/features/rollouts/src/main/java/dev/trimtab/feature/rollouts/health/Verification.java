@@ -106,9 +106,13 @@ public record Verification(
             return new Difference(target, check, kind, title, source, path, before, before, verdict, null, false);
         }
 
+        /** Something that has been switched off since the undo needs no repair. */
         private boolean worksIn(Snapshot now) {
             Item item = in(now);
-            return item == null ? kind == Kind.FAULTS : item.tone() == Tone.GOOD || item.tone() == Tone.UNUSED;
+            return item == null
+                    ? kind == Kind.FAULTS
+                    : item.tone() == Tone.GOOD
+                            || (item.tone() == Tone.UNUSED && !item.state().equals(afterUndo));
         }
     }
 

@@ -38,7 +38,7 @@ class ComparisonTest {
                         before.baseline(),
                         now,
                         new HealthGate(Duration.ZERO, "", List.of(expected), 10),
-                        (_, _) -> false)
+                        _ -> List.of())
                 .differences().stream().map(Difference::verdict).toList();
     }
 
@@ -77,5 +77,13 @@ class ComparisonTest {
 
         assertThat(verdicts(before, of(Kind.ENTRIES, Map.of("/a[k=1]", new Item("opening", Tone.WAITING)), Map.of())))
                 .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN);
+    }
+
+    @Test
+    void whatIsSwitchedOffWithoutAnEditIsLost() {
+        Snapshot before = of(Kind.ENTRIES, Map.of("/a[k=1]", GOOD), Map.of());
+
+        assertThat(verdicts(before, of(Kind.ENTRIES, Map.of("/a[k=1]", new Item("off", Tone.UNUSED)), Map.of())))
+                .containsExactly(Verdict.LOST);
     }
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class VerificationText {
     private static final int DIFFERENCES_MAX = 30;
     private static final Map<String, String> OUTCOMES = Map.of(
-            "passed", "passed: all that worked before still works",
+            "passed", "passed: all that was watched still works",
             "failed", "failed",
-            "recovered", "undone, and recovered: all that worked before works again",
+            "recovered", "undone, and recovered: all that was watched works again",
             "not-recovered", "undone, and not recovered: see what is still broken");
 
     private VerificationText() {}
