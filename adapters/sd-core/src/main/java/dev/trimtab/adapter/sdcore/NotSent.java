@@ -60,6 +60,7 @@ final class NotSent {
                         "/site/upf/port",
                         "/site/upf/ue-pool",
                         "/site/ip-domain")
+                .ifUnused("The slice is at none of the site's cores.", "/site/slice/connectivity-service")
                 .ifUnused("It is not enabled in a slice at a core.", "/site/device-group")
                 .ifUnused("It has no SIM card, or is not enabled in a group of a slice at a core.", "/site/device")
                 .ifUnused("No device that is enabled in a slice at a core has it.", "/site/sim-card")

@@ -311,12 +311,14 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         long number = sqn();
         try (var own = SimulatedSdCore.start()) {
             acme.at("/slice/0").putObject(SdCoreTranslation.ISOLATED).put("core-endpoint", own.coreEndpoint());
+            acme.at("/slice/0").put("connectivity-service", "5g");
 
             apply();
 
             assertThat(own.sequenceNumber(IMSI).orElseThrow()).isGreaterThan(number);
             assertThat(own.phones().attach(IMSI, K, OPC)).isInstanceOf(Attachment.Session.class);
             assertThat(core.subscriber(IMSI)).isEmpty();
+            assertThat(backend.remarks(acme.id).toString()).doesNotContain("gives no reason");
         }
     }
 

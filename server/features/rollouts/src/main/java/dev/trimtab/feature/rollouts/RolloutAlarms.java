@@ -30,13 +30,14 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
         implements AlarmSource {
     private static final AlarmType STALLED = new AlarmType(
             "rollout-stalled",
-            "Mend what it waits for and resume it, or abort it. One that is going back already needs abort --keep.");
+            "Mend what it waits for and resume it, or abort it. One that is going back already needs abort --keep -m WHY.");
     private static final AlarmType WENT_BACK = new AlarmType(
             "rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
 
     private static final AlarmType NOT_RECOVERED = new AlarmType(
             "not-recovered",
-            "It worked before a change that is undone. Look at the device, or close this alarm. It clears after a week.");
+            "It worked before a change that is undone. Repair it, or close this alarm. It clears after a week.");
+    static final Set<String> NAMES = Set.of(STALLED.name(), WENT_BACK.name(), NOT_RECOVERED.name());
     private static final int BROKEN_MAX = 20;
 
     /** In the memo of a step that waits for a hold, a window or the soak time. */

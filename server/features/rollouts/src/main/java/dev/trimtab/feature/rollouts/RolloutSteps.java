@@ -506,7 +506,8 @@ public final class RolloutSteps {
                         || (rollout.kind() != null && member.hold() != null)));
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
         if (back != null && !back.stillBroken().isEmpty()) {
-            answer.put(Verifications.NOT_RECOVERED, back.transaction());
+            String note = answer.path("note").asText("");
+answer.put(Verifications.NOT_RECOVERED, back.transaction()).put("note", (note.isEmpty() ? "" : note + "; ") + "not everything worked again after the undo");
         }
         if (rollout.kind() != null) {
             Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());

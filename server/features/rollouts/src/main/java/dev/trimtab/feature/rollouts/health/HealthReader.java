@@ -1,5 +1,11 @@
 package dev.trimtab.feature.rollouts.health;
 
+import dev.trimtab.queries.list.RowQuestion;
+
+import com.google.common.base.Suppliers;
+
+import java.util.function.Supplier;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.HashMultimap;
@@ -43,7 +49,7 @@ import java.util.stream.Stream;
 /** Takes one {@link Snapshot}, without access control. Not thread-safe. */
 public final class HealthReader {
     private static final int ASKED_AT_ONCE = 50;
-    private static final int REASON_MAX = 300;
+    private static final int REASON_MAX = 400;
     private static final String LOGINS = "New logins";
     private static final Item WORKS = new Item("works", Tone.GOOD);
 
@@ -54,8 +60,8 @@ public final class HealthReader {
     private final SetMultimap<String, String> suspended = HashMultimap.create();
     private final List<Gap> gaps = new ArrayList<>();
 
-    /** Where the health comes from. */
-    public record Sources(Kernel kernel, Backends backends, FeaturePorts features) {}
+    /** Where the health comes from. The {@code ownAlarms} are about rollouts, and say nothing new of a target. */
+    public record Sources(Kernel kernel, Backends backends, FeaturePorts features, Set<String> ownAlarms) {}
 
     private record Watched(String path, String title, Kind kind, ListHealth health) {}
 
@@ -159,7 +165,7 @@ public final class HealthReader {
                                 "\"" + list.title
                                         + "\", because that is sampled less often than the change settles; let it settle longer"));
             } else {
-                add(target, list, entries == null ? entries(list, view) : entries);
+                add(view, list, entries == null ? entries(list, view) : entries);
             }
         }
     }
@@ -172,7 +178,9 @@ public final class HealthReader {
         return entry.health().filter(health -> health.tone() != Tone.UNUSED).isPresent();
     }
 
-    private void add(String target, Watched list, List<ListHealth.Entry> entries) {
+    private void add(TargetView view, Watched list, List<ListHealth.Entry> entries) {
+String target = view.snapshot().target().value();
+Supplier<Map<String, String>> messages = Suppliers.memoize(() -> messages(view, list));
         Map<String, Item> items = new LinkedHashMap<>();
         boolean hasGap = false;
         for (ListHealth.Entry entry : entries) {
@@ -181,7 +189,8 @@ public final class HealthReader {
             if (suspended.containsEntry(target, path)) {
                 items.put(path, Snapshot.SUSPENDED);
             } else if (health != null) {
-                items.put(path, new Item(health.title(), health.tone()));
+                String why = health.tone() == Tone.BAD ? messages.get().getOrDefault(path, "") : "";
+items.put(path, new Item(health.title() + why, health.tone()));
             } else {
                 hasGap = true;
             }
@@ -196,6 +205,14 @@ public final class HealthReader {
         checks(target).put(list.path, new Check(list.kind, list.title, "", list.path, items));
     }
 
+    /** What the entries say of their trouble in a leaf {@code message}, as releases do; each text begins with a colon. */
+    private static Map<String, String> messages(TargetView view, Watched list) {
+        Map<String, String> all = new HashMap<>();
+        RowQuestion.withReported(list.path, "message").ask(new VisibleTarget(view, Visibility.MASKED)).rows()
+                .forEach(row -> Optional.ofNullable(row.value("message")).ifPresent(text -> all.put(row.path(), ": " + Ascii.truncate(text, REASON_MAX, "..."))));
+        return all;
+    }
+
     private boolean isSampledRarely(TargetView view) {
         return sources.kernel.targets().settings(view.snapshot().target()).stream()
                 .flatMap(settings -> settings.backends().values().stream())
@@ -204,7 +221,7 @@ public final class HealthReader {
 
     private void add(Faults.Found found) {
         for (Faults.Fault fault : found.faults()) {
-            if (suspended.containsEntry(fault.target().value(), fault.path())) {
+            if (suspended.containsEntry(fault.target().value(), fault.path()) || (fault.rule() == null && sources.ownAlarms.contains(fault.name()))) {
                 continue;
             }
             Path rule = fault.rule();
