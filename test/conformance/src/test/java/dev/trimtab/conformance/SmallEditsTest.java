@@ -78,6 +78,7 @@ class SmallEditsTest {
 
         JsonNode added = change("add", VLANS, "'value': 30");
         assertThat(vlans()).containsExactly(10, 20, 30);
+        assertThat(added.toString()).doesNotContain("keeps its own value");
         assertThat(change("add", VLANS, "'value': [30]").path("changed").asBoolean())
                 .isFalse();
 

@@ -52,6 +52,9 @@ public final class MergedLists {
     /** The lists that a change writes as a whole, each with whether that is the last change of it. */
     private final Map<Path, Boolean> overwritten = new HashMap<>();
 
+    /** The lists that were not configured before their first edit. They are shared once the device has it. */
+    private final Set<Path> unowned = new HashSet<>();
+
     MergedLists(DeliveryState state, TargetSnapshot intended, List<LoggedChange> changes) {
         this.state = state;
         this.intended = intended;
@@ -106,6 +109,9 @@ public final class MergedLists {
                 saved.compute(path, (_, _) -> isSame(at, present, before) ? null : node(at, present));
             }
             if (isMerged) {
+                if (!state.policy().isExclusive() && changed.before().read(at.id()).isEmpty()) {
+                    unowned.add(path);
+                }
                 restores.remove(path);
                 List<Object> earlier = ofUndone.stream()
                         .filter(node -> node.path().equals(path))
@@ -191,7 +197,8 @@ public final class MergedLists {
                 List<Object> configured = values(intended, at);
                 if (!isSame(at, result, configured)) {
                     ends.add(node(at, result));
-                    if (!state.memory().isShared(path) || !result.containsAll(configured)) {
+                    boolean isShared = state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
+if (!isShared || !result.containsAll(configured)) {
                         drifted.add(path);
                     }
                 }
