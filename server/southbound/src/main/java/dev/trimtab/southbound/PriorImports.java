@@ -119,7 +119,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                 .map(list -> "nothing is changed, because * reaches only imported leaf-lists, and the device of target "
                         + edit.target() + " also has " + list + ". Name the entries, or first run: trimtab import "
                         + edit.target() + " --path '"
-                        + Path.of(new PathElement(list.elements().getFirst().name())) + "' (or with -l, for many targets)");
+                        + Path.of(new PathElement(list.elements().getFirst().name()))
+                        + "' (or with -l, for many targets)");
     }
 
     private Optional<BackendController> device(TargetId target) {

@@ -109,7 +109,8 @@ public final class MergedLists {
                 saved.compute(path, (_, _) -> isSame(at, present, before) ? null : node(at, present));
             }
             if (isMerged) {
-                if (!state.policy().isExclusive() && changed.before().read(at.id()).isEmpty()) {
+                if (!state.policy().isExclusive()
+                        && changed.before().read(at.id()).isEmpty()) {
                     unowned.add(path);
                 }
                 restores.remove(path);
@@ -197,8 +198,9 @@ public final class MergedLists {
                 List<Object> configured = values(intended, at);
                 if (!isSame(at, result, configured)) {
                     ends.add(node(at, result));
-                    boolean isShared = state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
-if (!isShared || !result.containsAll(configured)) {
+                    boolean isShared =
+                            state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
+                    if (!isShared || !result.containsAll(configured)) {
                         drifted.add(path);
                     }
                 }

@@ -507,7 +507,8 @@ public final class RolloutSteps {
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
         if (back != null && !back.stillBroken().isEmpty()) {
             String note = answer.path("note").asText("");
-answer.put(Verifications.NOT_RECOVERED, back.transaction()).put("note", (note.isEmpty() ? "" : note + "; ") + "not everything worked again after the undo");
+            answer.put(Verifications.NOT_RECOVERED, back.transaction())
+                    .put("note", (note.isEmpty() ? "" : note + "; ") + "not everything worked again after the undo");
         }
         if (rollout.kind() != null) {
             Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());

@@ -1,13 +1,8 @@
 package dev.trimtab.feature.rollouts.health;
 
-import dev.trimtab.queries.list.RowQuestion;
-
-import com.google.common.base.Suppliers;
-
-import java.util.function.Supplier;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -29,6 +24,7 @@ import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.RowQuestion;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.southbound.state.FreshState;
 import java.time.Duration;
@@ -43,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -179,8 +176,8 @@ public final class HealthReader {
     }
 
     private void add(TargetView view, Watched list, List<ListHealth.Entry> entries) {
-String target = view.snapshot().target().value();
-Supplier<Map<String, String>> messages = Suppliers.memoize(() -> messages(view, list));
+        String target = view.snapshot().target().value();
+        Supplier<Map<String, String>> messages = Suppliers.memoize(() -> messages(view, list));
         Map<String, Item> items = new LinkedHashMap<>();
         boolean hasGap = false;
         for (ListHealth.Entry entry : entries) {
@@ -190,7 +187,7 @@ Supplier<Map<String, String>> messages = Suppliers.memoize(() -> messages(view, 
                 items.put(path, Snapshot.SUSPENDED);
             } else if (health != null) {
                 String why = health.tone() == Tone.BAD ? messages.get().getOrDefault(path, "") : "";
-items.put(path, new Item(health.title() + why, health.tone()));
+                items.put(path, new Item(health.title() + why, health.tone()));
             } else {
                 hasGap = true;
             }
@@ -208,8 +205,11 @@ items.put(path, new Item(health.title() + why, health.tone()));
     /** What the entries say of their trouble in a leaf {@code message}, as releases do; each text begins with a colon. */
     private static Map<String, String> messages(TargetView view, Watched list) {
         Map<String, String> all = new HashMap<>();
-        RowQuestion.withReported(list.path, "message").ask(new VisibleTarget(view, Visibility.MASKED)).rows()
-                .forEach(row -> Optional.ofNullable(row.value("message")).ifPresent(text -> all.put(row.path(), ": " + Ascii.truncate(text, REASON_MAX, "..."))));
+        RowQuestion.withReported(list.path, "message")
+                .ask(new VisibleTarget(view, Visibility.MASKED))
+                .rows()
+                .forEach(row -> Optional.ofNullable(row.value("message"))
+                        .ifPresent(text -> all.put(row.path(), ": " + Ascii.truncate(text, REASON_MAX, "..."))));
         return all;
     }
 
@@ -221,7 +221,8 @@ items.put(path, new Item(health.title() + why, health.tone()));
 
     private void add(Faults.Found found) {
         for (Faults.Fault fault : found.faults()) {
-            if (suspended.containsEntry(fault.target().value(), fault.path()) || (fault.rule() == null && sources.ownAlarms.contains(fault.name()))) {
+            if (suspended.containsEntry(fault.target().value(), fault.path())
+                    || (fault.rule() == null && sources.ownAlarms.contains(fault.name()))) {
                 continue;
             }
             Path rule = fault.rule();
