@@ -295,6 +295,7 @@ final class RefusalsTest {
         "GET,    /api/v1/service-discovery,                        200, 200",
         "GET,    /api/v1/proxy-auth,                               200, 403",
         "GET,    /api/v1/transactions/3/timeline,                  200, 404",
+        "GET,    /api/v1/transactions/3/verification,              404, 404",
         "GET,    /api/v1/targets/acme/dials,                       200, 404",
         "GET,    /api/v1/targets/acme/dials/history?path=/site,    404, 404",
         "GET,    /api/v1/approvals,                                200, 200",

@@ -140,7 +140,12 @@ final class GnmiBackend implements Backend {
 
     @Override
     public boolean logIn() throws BackendUnavailableException {
-        connection.logIn(timeout);
+        Capabilities known = capabilities;
+        boolean isRefusedAnyway = known != null && known.refusal() != null;
+        connection.logIn(timeout, status -> switch (status.getCode()) {
+            case UNAUTHENTICATED, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
+            default -> isRefusedAnyway || isThrottling(status);
+        });
         return true;
     }
 

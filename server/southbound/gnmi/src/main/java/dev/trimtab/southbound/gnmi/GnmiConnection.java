@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
+import java.util.function.Predicate;
+
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
@@ -101,8 +103,8 @@ final class GnmiConnection implements AutoCloseable {
         }
     }
 
-    /** Makes a call over a channel of its own. A device that lacks the call has still accepted the login. */
-    void logIn(Duration timeout) throws BackendUnavailableException {
+    /** Asks for the capabilities over a channel of its own. The device has accepted the login if it answers with a status that {@code isAnswer}. */
+    void logIn(Duration timeout, Predicate<Status> isAnswer) throws BackendUnavailableException {
         String place = presentAddress();
         ManagedChannel opened;
         try {
@@ -115,7 +117,7 @@ final class GnmiConnection implements AutoCloseable {
                     .withDeadlineAfter(timeout)
                     .capabilities(CapabilityRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+            if (!isAnswer.test(e.getStatus())) {
                 throw new BackendUnavailableException(dialer.explain(place, e.getStatus()));
             }
         } finally {
