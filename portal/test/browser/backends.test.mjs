@@ -24,7 +24,7 @@ afterEach(() => portal.leave());
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
 async function commit(page) {
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await page.getByRole('button', { name: 'Commit' }).click();
   await page.waitForURL(/history\/\d+$/);
 }

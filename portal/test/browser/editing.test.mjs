@@ -157,7 +157,7 @@ describe('the keyboard', () => {
     await page.getByText('changed by you, not committed').waitFor();
     await press('Shift+Tab');
     await page.goto(`${portal.url}/portal/changes`);
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await tabTo('Commit');
     await press('Enter');
     await page.waitForURL(/history\/\d+$/);

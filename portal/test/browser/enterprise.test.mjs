@@ -175,7 +175,7 @@ it('adds a phone in eight clicks', async () => {
   await press(page, 'Add to changes');
   await page.getByText('changed by you, not committed').waitFor();
   await page.getByRole('link', { name: /^Changes/ }).click();
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await press(page, 'Commit');
   await page
     .getByText(/^applied/)

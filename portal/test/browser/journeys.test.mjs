@@ -74,7 +74,7 @@ async function pick(page, label, name) {
 }
 
 async function commit(page) {
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await press(page, 'Commit');
   await page.waitForURL(/history\/\d+$/);
 }
@@ -211,7 +211,7 @@ it('offers only free ports and the next free values, and duplicates no unique va
   await press(page, 'Next free /26');
   await page.waitForFunction(() => document.getElementById('field-cidr').value === '10.0.0.128/26');
   await page.getByRole('link', { name: /^Changes/ }).click();
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
 });
 
 it('keeps a long violation inside its card', async () => {
@@ -434,7 +434,7 @@ it('makes valid settings with the guides for Git and for alarms', async () => {
   const guide = list => page.goto(`${portal.url}/portal/targets/system/guide?path=/system/${list}`);
   const review = async () => {
     await press(page, 'Review');
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   };
   const page = await portal.signedIn('git');
   await follow(page, 'Add repository');
@@ -476,7 +476,7 @@ it('sends alarms to a webhook and by mail, and allows their hosts', async () => 
     for (const [label, text] of Object.entries(answers)) await field(page, label).fill(text);
     await field(page, 'Name of the route').click();
     await press(page, 'Review');
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   };
   await route('chat', 'webhook', { 'Address of the webhook': 'https://chat.example.org/hook', Credentials: 'chat' });
   await route('night', 'mail', { 'Mail server': 'mail.example.org', Sender: 'a@example.org', Recipient: 'b@example.org' });

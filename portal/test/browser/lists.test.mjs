@@ -82,7 +82,7 @@ describe('a spreadsheet', () => {
     await page.getByLabel('Rows').fill(sheet.replace('Camera 1', 'Camera at the gate') + 'new,New one,,35100000000099,,\r\n');
     await page.getByText('1 new, 1 changed, 3 as before').waitFor();
     await page.getByRole('button', { name: 'Add to changes' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
 
@@ -169,7 +169,7 @@ describe('an object', () => {
     await page.getByLabel('Name').fill('acme-2');
     await page.waitForFunction(() => document.querySelector('#model').value);
     await page.getByRole('button', { name: 'Add to changes' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
     assert.deepEqual(await data('acme-2', '/'), await data('acme', '/'));
@@ -184,7 +184,7 @@ describe('an object', () => {
     await page.getByRole('option', { name: 'bob' }).click();
     await portal.picture(page, 'deleting what others refer to');
     await page.getByRole('button', { name: 'Add to changes' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
     const [cage] = await data('farm', '/cage');

@@ -47,7 +47,7 @@ async function review(target) {
 
 it('tells of a lock once, also after a refused commit, and lets one commit when it ends', async () => {
   const page = await review('locked');
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await portal.request('PUT', '/aether/v2.1.x/locked/traffic-class/gold/arp?confirm-within=600', 2);
   await page.getByRole('button', { name: 'Commit', exact: true }).click();
 

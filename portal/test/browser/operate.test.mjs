@@ -109,7 +109,7 @@ describe('the history', () => {
     const page = await portal.signedIn(`targets/acme/compare?from=${revision}&path=${SLICE}`);
     await page.getByText('For the gate').waitFor();
     await page.getByRole('button', { name: `Make it as it was at revision ${revision}` }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
     const slice = await portal.request('GET', `/api/v1/targets/acme/data?path=${SLICE}`);

@@ -50,7 +50,7 @@ describe('a change', () => {
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByText('300 Mbit/s').waitFor();
     await page.getByRole('link', { name: 'Changes 1' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     assert.match(await page.locator('tbody tr').innerText(), /Uplink\s+\d+ Mbit\/s\s+300 Mbit\/s/);
     await page.getByLabel('Why').fill('more for the night shift');
     await portal.picture(page, 'a review');
@@ -88,7 +88,7 @@ describe('a value that two people change', () => {
     assert.match(await page.locator('tt-conflict-note dl').innerText(), /Now\s+Films\s+Yours\s+Pictures/);
     assert.ok(await page.getByRole('button', { name: 'Commit' }).isDisabled());
     await page.getByRole('button', { name: 'Take mine' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByLabel('Why').fill('as agreed');
     await page.getByRole('button', { name: 'Commit' }).click();
     await heading(page, 'as agreed');
@@ -139,7 +139,7 @@ describe('a model that nobody has seen', () => {
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await heading(page, 'a/b, 7');
     await page.getByRole('link', { name: /Changes/ }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
 

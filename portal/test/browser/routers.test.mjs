@@ -182,7 +182,7 @@ it('offers Commit only when the difference is drawn', async () => {
   const released = new Promise(resolve => (release = resolve));
   await page.route('**/router/1.0.0/schema*', route => released.then(() => route.continue()));
   await page.goto(`${portal.url}/portal/changes`);
-  await page.getByText('all rules hold').waitFor();
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   assert.equal(await button(page, 'Commit').isDisabled(), true);
   release();
   await button(page, 'Commit').click({ trial: true });

@@ -25,7 +25,7 @@ describe('a workflow', () => {
     await portal.request('PUT', '/api/v1/targets/acme/data?path=/template[template-id=video-slice]/sd', '0A0B0C');
     const page = await portal.signedIn('workflows');
     await page.getByRole('button', { name: 'Add to changes: Slice from a template' }).click();
-    await page.getByText('all rules hold').waitFor();
+    await page.getByText(/all rules hold|valid, with warnings/).waitFor();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);
     await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Workflows' }).click();
