@@ -60,12 +60,11 @@ final class VerifyBench {
     private static void fill(AdminClient rest, SimulatedRouter routers) {
         rest.send("PUT", "/api/v1/models/router/1.0.0", SimulatedRouter.upload());
         rest.send("PATCH", "/system/v1.0.x/system/system/hints", SimulatedRouter.HINTS);
-        String target = """
-            {"name": "r%d", "model": "router", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""";
         rest.send(
                 "PATCH",
                 "/system/v1.0.x/system/system/targets",
-                "{\"target\": " + array(ROUTERS, i -> target.formatted(i, routers.port())) + "}");
+                "{\"target\": " + array(ROUTERS, i -> """
+            {"name": "r%d", "model": "router", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(i, routers.port())) + "}");
         rest.apply("POST", TRANSACTIONS, """
             {"operations": [{"operation": "update", "selector": "*", "path": "/", "value": {"port": %s}}]}""".formatted(array(PORTS, i -> "{\"name\": \"e" + i + "\"}")));
         await(() -> rest.send("GET", "/api/v1/rows?selector=*&path=/port&filter=link!=up&limit=1", "")
