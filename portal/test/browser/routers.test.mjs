@@ -84,7 +84,7 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
   assert.ok(clicks <= 12, `${clicks} clicks`);
   assert.deepEqual((await portal.request('GET', '/api/v1/change-sets')).changeSets, []);
   await menu(page, 'Rollouts').click();
-  await page.getByRole('row', { name: /MTU.*completed/ }).waitFor();
+  await page.getByRole('row', { name: /^MTU 1400 → 9000.*completed/ }).waitFor();
 });
 
 it("shows a router's address, labels, ports, drift and changes; Back keeps the selector and closes its menu", async () => {
