@@ -41,7 +41,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /** Takes one {@link Snapshot}, without access control. Not thread-safe. */
 public final class HealthReader {
@@ -112,7 +111,7 @@ public final class HealthReader {
 
     /** That of the list's figure, such as "Ports up". */
     private static String title(Map<String, ObjectNode> hints, String list, ListHealth.Health good) {
-        return Stream.ofNullable(hints.get(Snapshot.ROOT))
+        return Optional.ofNullable(hints.get(Snapshot.ROOT)).stream()
                 .flatMap(root -> root.path("figure").valueStream())
                 .filter(figure -> figure.path("path").asText().equals(list))
                 .map(figure -> figure.path("title").asText())
