@@ -112,6 +112,7 @@ const OWN: Record<string, string[]> = {
     'route targets/:target/rollouts/:id',
     'view Rollouts',
     'card start',
+    'card transaction',
     'card commit',
   ],
   services: [
@@ -138,6 +139,10 @@ const OWN: Record<string, string[]> = {
 };
 const ALL = Object.keys(FEATURES);
 
+/** Returns the items of `all` that `some` lacks. Two features can have a card in one slot, so equal items count singly. */
+const without = (all: string[], some: string[]) =>
+  some.reduce((left, item) => left.filter((_, index) => index !== left.indexOf(item)), all);
+
 for (const feature of ALL) {
   it(`offers nothing of ${feature} if the server lacks it, and all the rest`, async () => {
     const settings = `/system/${feature === 'gitops' ? 'git' : feature}`;
@@ -145,14 +150,8 @@ for (const feature of ALL) {
     const all = await offers({ features: ALL });
     const rest = await offers({ features: ALL.filter(other => other !== feature), refusedSettings: [settings] });
 
-    assert.deepEqual(
-      all.filter(one => !rest.includes(one)),
-      OWN[feature],
-    );
-    assert.deepEqual(
-      rest.filter(one => !all.includes(one)),
-      [],
-    );
+    assert.deepEqual(without(all, rest), OWN[feature]);
+    assert.deepEqual(without(rest, all), []);
   });
 }
 
