@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds a device that others wrote into the file named as the first argument: lemming's gNMI service with a short main around it.
+# Builds a device that others wrote into the file named as the first argument: lemming's gNMI and gNOI services with a short main around it.
 #
 #   OUT --port N        serves on 127.0.0.1, with nothing configured; port 0 is any free one
 #   OUT --models DIR    writes OpenConfig's modules for interfaces into a folder and ends
@@ -26,8 +26,12 @@ import (
 	"net"
 	"os"
 
+	"github.com/openconfig/lemming/configs"
 	"github.com/openconfig/lemming/gnmi"
+	"github.com/openconfig/lemming/gnoi"
+	configpb "github.com/openconfig/lemming/proto/config"
 	"google.golang.org/grpc"
+	"google.golang.org/protobuf/encoding/prototext"
 )
 
 //go:embed yang/*.yang
@@ -48,7 +52,19 @@ func main() {
 		log.Fatal(err)
 	}
 	server := grpc.NewServer(grpc.StreamInterceptor(gnmi.NewSubscribeTargetUpdateInterceptor("device")))
-	if _, err := gnmi.New(server, "device", nil); err != nil {
+	device, err := gnmi.New(server, "device", nil)
+	if err != nil {
+		log.Fatal(err)
+	}
+	defaults, err := configs.FS.ReadFile("lemming_default.textproto")
+	if err != nil {
+		log.Fatal(err)
+	}
+	config := &configpb.Config{}
+	if err := prototext.Unmarshal(defaults, config); err != nil {
+		log.Fatal(err)
+	}
+	if _, err := gnoi.New(server, device.LocalClient(), "device", config); err != nil {
 		log.Fatal(err)
 	}
 	fmt.Println("device at", listener.Addr())

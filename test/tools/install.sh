@@ -26,7 +26,7 @@ PYTHON_OF_CLIENTS='pydantic==2.13.4 python-dateutil==2.9.0.post0 urllib3==2.8.1 
 JAVA_OF_CLIENTS='org.openapitools:jackson-databind-nullable:0.2.13 jakarta.annotation:jakarta.annotation-api:3.0.0'
 SCHEMATHESIS=4.32.5
 SHELLCHECK=0.11.0
-LEMMING=0.7.0      # a gNMI device
+LEMMING=0.7.0-2    # a gNMI and gNOI device; after the dash is the revision of build-lemming.sh
 HELM=4.2.0         # also goes into the image
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
 WITH_KUBERNETES="etcd=3.4.16 kubernetes-helm=$HELM crane=0.21.6 flux=2.8.8"
@@ -90,7 +90,7 @@ build_opa() {
         logged go install -trimpath -ldflags '-s -w' "github.com/open-policy-agent/opa@v$OPA"
 }
 
-build_lemming() { LEMMING_VERSION=$LEMMING logged "$here/build-lemming.sh" "$1"; }
+build_lemming() { LEMMING_VERSION=${LEMMING%-*} logged "$here/build-lemming.sh" "$1"; }
 
 install_gnmic() { cached gnmic $GNMIC build_gnmic && runs gnmic "$tools/bin/gnmic" version; }
 install_lemming() { cached lemming $LEMMING build_lemming && runs lemming "$tools/bin/lemming" --models "$work/models"; }

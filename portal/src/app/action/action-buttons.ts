@@ -37,14 +37,18 @@ export class ActionButtons {
   private readonly injector = inject(Injector);
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
-  readonly schema = input.required<Schema>();
+  /** Without the node's schema, only the node itself is asked for actions. */
+  readonly schema = input<Schema>();
   /** An action was carried out. */
   readonly called = output();
 
   protected readonly attempt = new Attempt();
   protected readonly brief = brief;
   protected readonly actions = resource({
-    params: () => ({ target: this.target(), path: this.path(), keys: placesOfActions(this.schema()), version: this.rights.version() }),
+    params: () => {
+      const schema = this.schema();
+      return { target: this.target(), path: this.path(), keys: schema ? placesOfActions(schema) : [''], version: this.rights.version() };
+    },
     loader: async ({ params: { target, path, keys }, abortSignal }) => {
       const ofPlace = async (key: string) => {
         const actions = await this.api.callable(target, key ? descend(path, key) : path, abortSignal).catch(noneIfAbsent);

@@ -1,6 +1,7 @@
 import { JsonPipe } from '@angular/common';
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
+import { ActionButtons } from '../../action/action-buttons';
 import { Edit, Operation } from '../../api/change-sets';
 import { Events, isAbout } from '../../api/events';
 import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
@@ -55,7 +56,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
+  imports: [ActionButtons, Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }
@@ -89,14 +90,15 @@ export class BackendPage {
 
   private readonly write = writeAccess(this.target, signal([]));
   protected readonly mayWrite = computed(() => this.write() === 'all');
-  private readonly place = computed(() => child(TARGETS.slice(0, -1), 'target', { name: this.target() }));
+  protected readonly place = computed(() => child(TARGETS.slice(0, -1), 'target', { name: this.target() }));
   private readonly settings = writeAccess(signal(SYSTEM), this.place);
   protected readonly mayConnect = computed(() => this.settings() === 'all');
   protected readonly entry = computed(() => ({ path: formatPath(this.place()) }));
 
   protected readonly isNew = computed(() => this.shown()?.revision === 0);
   protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']));
-  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
+  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; protocol?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
+  protected readonly isGnmiDevice = computed(() => !!this.connection().address && this.connection().protocol !== 'netconf');
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
   /** An exclusive device with values that a correction would delete. An import keeps them. */

@@ -800,6 +800,7 @@ components:
         not-imported: {type: string, description: The first few nodes of the model that the import of an observed device skips.}
         subscription-error: {type: string, description: Why a connected backend reports no state.}
         unsaved: {type: string, description: Why a restart of the device would or might lose changes.}
+        expected-back: {type: string, format: date-time, description: 'The device was told to reboot, and may be away until this time.'}
         drift:
           title: DriftSummary
           type: object

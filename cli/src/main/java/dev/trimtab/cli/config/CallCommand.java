@@ -1,5 +1,11 @@
 package dev.trimtab.cli.config;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import dev.trimtab.cli.common.Terminal;
+
+import java.util.function.Function;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
@@ -27,13 +33,17 @@ import java.util.stream.Stream;
 
 /** {@code call --target T PATH INPUT}. */
 public final class CallCommand {
+    /** An action that asks first answers with this leaf, and acts when the input repeats it. */
+    private static final String CONFIRMATION = "confirmation";
+
     private CallCommand() {}
 
     public static void declare(Declaration call) {
         call.describe(
                 "Calls a YANG action or RPC, or lists those of a node.",
                 "Example: trimtab call --target plant '/pump[name=a]/start' '{\"speed\": 7}'",
-                "If the input contains secrets, use --file.");
+                "If the input contains secrets, use --file.",
+                "If the action answers with a confirmation, a person at a terminal is asked. A program repeats the text in its input.");
         var target = call.target();
         var path = call.argument("PATH", "the path of the node, followed by the name of the action", ConfigPath.class);
         var input = call.optionalArgumentOf("INPUT", "the members of the input, as a JSON object", String.class);
@@ -61,14 +71,30 @@ public final class CallCommand {
                             "INPUT",
                             () -> DocumentReader.DEFAULT.json(input.get().orElse("{}")));
             ModelNode model = ModelNode.input(() -> Schemas.of(api, target.get()), path.get());
-            var action = Call.at(TargetsApi.CALL_ACTION, target.get(), path.get())
-                    .body(TypedValues.of(given, model, TypedValues.Nulls.DROP));
-            output.print(
-                    api,
-                    approval.addTo(action),
-                    answer -> answer.isEmpty() ? List.of("success") : Outline.lines(answer));
+            Function<JsonNode, JsonNode> send = body -> approval.addTo(
+                            Call.at(TargetsApi.CALL_ACTION, target.get(), path.get()).body(body))
+                    .json(api);
+            JsonNode members = TypedValues.of(given, model, TypedValues.Nulls.DROP);
+            JsonNode first = send.apply(members);
+            Terminal terminal = call.terminal();
+            boolean asks = first.size() == 1 && first.has(CONFIRMATION) && !members.has(CONFIRMATION);
+            if (asks && members instanceof ObjectNode confirmed && terminal.isInteractive() && output.forPeople()) {
+                terminal.out().println(first.get(CONFIRMATION).asText());
+                terminal.out().flush();
+                if (!terminal.agrees("Go on?")) {
+                    terminal.err().println("trimtab: nothing was done");
+                    return ExitCode.REFUSED;
+                }
+                print(output, send.apply(confirmed.set(CONFIRMATION, first.get(CONFIRMATION))));
+            } else {
+                print(output, first);
+            }
             return ExitCode.OK;
         });
+    }
+
+    private static void print(OutputOptions output, JsonNode answer) {
+        output.print(answer, () -> answer.isEmpty() ? List.of("success") : Outline.lines(answer));
     }
 
     private static List<String> table(NodeActionsDto list) {

@@ -29,6 +29,7 @@ final class BackendState {
         fact(facts, "applied", state.appliedRevision());
         fact(facts, "reported", target.reported());
         fact(facts, "reason", state.lastError());
+        fact(facts, "rebooting, back by", state.expectedBack());
         fact(facts, "mode", state.observeOnlyOr(false) ? "observed only: nothing is written to the device" : "");
         if (state.notImported() != null) {
             fact(facts, "not imported", state.notImported() + "; 'import " + target.name() + " --dry-run' says why");

@@ -32,12 +32,7 @@ final class AdapterActions {
             Optional<Path> path = action.among(offered.get());
             if (path.isPresent()) {
                 return Optional.of(call -> {
-                    if (controller.isDevice() && controller.hold().mayBeAnother()) {
-                        throw new Failure.FailedPrecondition("the backend of " + controller.id()
-                                        + " may be another device; see 'trimtab targets "
-                                        + controller.id().target() + "'")
-                                .asException();
-                    }
+                    controller.requireKnownDevice();
                     return call.output(backend.orElseThrow().call(path.get(), call));
                 });
             }

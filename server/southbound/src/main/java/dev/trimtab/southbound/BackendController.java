@@ -98,6 +98,7 @@ public final class BackendController implements Controller {
     private final LateSets lateSets;
     private final Pacer.Turn turn;
     private final Hold hold;
+    private final ExpectedReboot reboot;
     private volatile @Nullable Session session;
 
     /** What exists while the controller runs. */
@@ -152,6 +153,9 @@ public final class BackendController implements Controller {
         this.accounting = new Accounting(report);
         this.hold = shared.holds().of(id, location(), connection.isObserved(), report);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
+        // A connection can outlast the reboot, as at a proxy. Then no new session compares the device.
+        this.reboot = new ExpectedReboot(
+                BackendRecords.reboots(shared.store(), id), report, shared.clock(), () -> watch().ifPresent(DriftWatch::check));
     }
 
     BackendId id() {
@@ -194,6 +198,24 @@ public final class BackendController implements Controller {
 
     Hold hold() {
         return hold;
+    }
+
+    ExpectedReboot reboot() {
+        return reboot;
+    }
+
+    /** The number of the present connection, or 0 without one. */
+    long session() {
+        return backend().map(Backend::session).orElse(0L);
+    }
+
+    /** Refuses the call of an action at a device that may be another one. */
+    void requireKnownDevice() {
+        if (isDevice() && hold.mayBeAnother()) {
+            throw new Failure.FailedPrecondition(
+                            "the backend of " + id + " may be another device; see 'trimtab targets " + id.target() + "'")
+                    .asException();
+        }
     }
 
     boolean isHeldAfterRestore() {
@@ -510,6 +532,7 @@ public final class BackendController implements Controller {
                 shared.environment());
         var setAside = new SetAside(context, shared.store());
         report.term(term);
+        reboot.resume();
         if (connection.isObserved()) {
             report.observeOnly();
         }
@@ -552,6 +575,7 @@ public final class BackendController implements Controller {
 
     private void confirmed(Context supervision) {
         supervision.succeeded();
+        reboot.confirmed(session());
         shared.telemetry().initialSync().confirmed(id.target());
     }
 

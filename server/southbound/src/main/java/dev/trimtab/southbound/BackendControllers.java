@@ -98,6 +98,12 @@ final class BackendControllers {
         return present == null ? List.of() : present.backends();
     }
 
+    List<BackendController> all() {
+        return running.values().stream()
+                .flatMap(present -> present.backends().stream())
+                .toList();
+    }
+
     Stream<TargetId> configured() {
         return targets.all().stream()
                 .map(view -> view.snapshot().target())
@@ -164,8 +170,7 @@ final class BackendControllers {
 
     /** Retries the refused changes of all targets of an adapter. */
     synchronized void retryAt(ConnectionSettings adapter) {
-        running.values().stream()
-                .flatMap(present -> present.backends().stream())
+        all().stream()
                 .filter(backend -> AdapterRecord.address(backend.connection()).equals(AdapterRecord.address(adapter)))
                 .forEach(backend -> backend.backlog().signal());
     }

@@ -1,5 +1,9 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.port.action.ActionHandler;
+
+import dev.trimtab.engine.schema.SchemaAction;
+
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -97,6 +101,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final UnrestoredTargets unrestored;
     private final Holds holds;
     private final BackendControllers controllers;
+    private final DeviceActions deviceActions;
 
     /** The controllers that all targets share, the last one started first. */
     private final Deque<Supervised> shared = new ConcurrentLinkedDeque<>();
@@ -132,6 +137,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
         this.holds = new Holds(store, targets, sent::sent);
         this.unrestored = new UnrestoredTargets(store, controllers::restart, this::hold);
+        this.deviceActions = new DeviceActions(this, controllers, store, targets, clock);
     }
 
     /** The targets whose backends get nothing. */
@@ -291,6 +297,11 @@ public final class Southbound implements Backends, AutoCloseable {
                 .or(() -> {
                     throw new Failure.Unavailable("the backend", PAUSE).asException(); // it was added a moment ago
                 });
+    }
+
+    @Override
+    public Optional<ActionHandler> action(TargetId target, SchemaAction action) {
+        return target.equals(TargetId.SYSTEM) ? deviceActions.find(action) : Backends.super.action(target, action);
     }
 
     /** Starts a drift check of the target's backends now. */

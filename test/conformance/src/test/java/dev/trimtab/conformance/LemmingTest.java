@@ -1,5 +1,7 @@
 package dev.trimtab.conformance;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -141,6 +143,25 @@ class LemmingTest {
                 .untilAsserted(() -> assertThat(device.configuration(vlan))
                         .contains("1010", "1040")
                         .doesNotContain("1020", "1030"));
+    }
+
+    /** lemming's reboot only sets its boot time, and keeps the connection. */
+    @Test
+    void pingsAndRebootsThroughGnoi() {
+        String entry = "/system/v1.0.x/system/system/targets/target/leaf";
+        await().atMost(SETTLED)
+                .until(() -> send("GET", TARGET, "").at("/state/connection").asText().equals("connected"));
+
+        JsonNode ping = send("POST", entry + "/ping", "{\"destination\": \"192.0.2.1\", \"count\": 2, \"size\": 1400}");
+        var question = (ObjectNode) send("POST", entry + "/reboot", "{}");
+        assertThat(device.configuration("/system/state")).doesNotContain("boot-time");
+        JsonNode reboot = send("POST", entry + "/reboot", question.put("back-within", 2).toString());
+
+        assertThat(ping.path("received").asInt()).isEqualTo(2);
+        assertThat(ping.path("average-time").asDouble()).isBetween(30.0, 70.0);
+        assertThat(reboot.has("expected-back")).isTrue();
+        assertThat(device.configuration("/system/state")).contains("boot-time");
+        await().atMost(SETTLED).until(() -> !send("GET", TARGET, "").path("state").has("expected-back"));
     }
 
     @Test

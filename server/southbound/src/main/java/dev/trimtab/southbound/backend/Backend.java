@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.backend;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.read.FetchedState;
@@ -303,6 +305,20 @@ public interface Backend extends AutoCloseable {
      */
     default String call(Path action, ActionCall call) {
         throw new IllegalStateException("the backend has no action " + action);
+    }
+
+    /** The operations of gNOI's System service. Any thread may call them, and they fail with a {@code FailureException}. */
+    interface Gnoi {
+        /** Tells the device to reboot. After a failure of the kind {@code ActionFailed}, it may reboot all the same. */
+        void reboot(String reason);
+
+        /** Takes the input of the action {@code ping} in the model {@code system}, and returns its output. */
+        JsonNode ping(JsonNode input);
+    }
+
+    /** Present for a gNMI connection. The device may still lack the service. */
+    default Optional<Gnoi> gnoi() {
+        return Optional.empty();
     }
 
     /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.backend;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.Failure;
@@ -40,6 +42,21 @@ public final class ReadOnlyBackend implements Backend {
     @Override
     public String call(Path action, ActionCall call) {
         throw refusal(target);
+    }
+
+    @Override
+    public Optional<Gnoi> gnoi() {
+        return device.gnoi().map(service -> new Gnoi() {
+            @Override
+            public void reboot(String reason) {
+                throw refusal(target);
+            }
+
+            @Override
+            public JsonNode ping(JsonNode input) {
+                return service.ping(input);
+            }
+        });
     }
 
     @Override

@@ -22,6 +22,7 @@ public record BackendRecords(
 
     static final String IMPORTS = FACTS + "#imported/";
     private static final String UNSAVED = FACTS + "#unsaved/";
+    private static final String REBOOTS = FACTS + "#reboots/";
 
     public BackendRecords(RecordStore store, BackendId backend) {
         this(
@@ -32,9 +33,14 @@ public record BackendRecords(
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
     }
 
+    /** The times of a device's last reboot. */
+    public static Table<String> reboots(RecordStore store, BackendId backend) {
+        return new Table<>(store, REBOOTS + backend + "#", Codec.TEXT);
+    }
+
     public static void remove(RecordStore store, TargetId target) {
         for (String prefix :
-                List.of(OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED)) {
+                List.of(OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED, REBOOTS)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()
                             || row.id().startsWith("#")

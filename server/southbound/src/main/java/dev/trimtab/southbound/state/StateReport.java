@@ -105,6 +105,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
         saved();
+        expectedBack(null);
         notImported(List.of());
         subscriptionError("");
         report(edits);
@@ -286,6 +287,18 @@ public final class StateReport {
 
     public void saved() {
         noteUnsaved("", "");
+    }
+
+    /** Why a restart of the device would lose changes; empty if it would lose none of ours. */
+    public synchronized Optional<UnsavedCause> unsavedCause() {
+        return Stream.of(UnsavedCause.values())
+                .filter(cause -> cause.word().equals(notes.get("unsaved-cause")))
+                .findFirst();
+    }
+
+    /** Sets the time until which a rebooting device may be away, or removes it. */
+    public void expectedBack(@Nullable Instant time) {
+        note("expected-back", time == null ? "" : time.toString());
     }
 
     private synchronized void noteUnsaved(String cause, String reason) {

@@ -420,6 +420,11 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public Optional<Gnoi> gnoi() {
+        return Optional.of(new GnoiSystem(connection));
+    }
+
+    @Override
     public Optional<Inspection> inspection() {
         return announced.getInspect()
                 ? Optional.of(new GnmiInspection(target, connection, announced))

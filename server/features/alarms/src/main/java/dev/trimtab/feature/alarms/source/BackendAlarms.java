@@ -309,6 +309,9 @@ public final class BackendAlarms implements AlarmSource {
 
         /** The address of a system, in its name or its error, says which proxy it is behind. */
         private void raiseUnreachable(Finding finding) {
+            if (state.at("expected-back").exists()) {
+                return;
+            }
             connection()
                     .map(ConnectionSettings::proxy)
                     .or(() -> ProxiedUri.proxyIn(finding.text()))
