@@ -20,6 +20,7 @@ paths:
                 properties:
                   password: {type: boolean, description: With a name and a password.}
                   provider: {type: boolean, description: Through an identity provider.}
+                  browser-address: {type: string, format: uri, description: The address at which a browser begins a login through the provider.}
     post:
       operationId: login
       x-right: open
@@ -52,6 +53,14 @@ paths:
           in: query
           description: The page of the portal to show afterwards.
           schema: {type: string, default: /}
+        - name: port
+          in: query
+          description: For a command's login. The browser ends at http://127.0.0.1:PORT/CHALLENGE, with the parameter `code` or `error`, and gets no session.
+          schema: {type: integer, minimum: 1024, maximum: 65535}
+        - name: challenge
+          in: query
+          description: With `port`, the command's PKCE challenge of the method S256.
+          schema: {type: string}
       responses:
         <<: *read-one
         '302':
@@ -118,7 +127,8 @@ paths:
               type: object
               required: [request]
               properties:
-                request: {type: string, minLength: 1}
+                request: {type: string, minLength: 1, description: 'The request of a device login, or the code that a browser has brought to the command.'}
+                verifier: {type: string, description: The PKCE verifier of that code.}
       responses:
         <<: *read-one
         '200':

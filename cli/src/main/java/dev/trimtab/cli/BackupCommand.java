@@ -25,7 +25,7 @@ final class BackupCommand {
                 "'trimtab restore FILE' unpacks it into an empty data folder.");
         var file = backup.argument("FILE", "the file to write, which must not exist yet", Path.class);
         backup.runs(api -> {
-            download(api, file.get());
+            download(api, Call.of(ServerApi.TAKE_BACKUP), file.get());
             backup.terminal().out().println(file.get() + " has the backup, " + size(Files.size(file.get())));
             return ExitCode.OK;
         });
@@ -37,13 +37,14 @@ final class BackupCommand {
                 : String.format(Locale.ROOT, "%.1f MB", bytes / MEGABYTE);
     }
 
-    private static void download(ApiClient api, Path file) throws IOException {
+    /** Writes an answer to a new file, which exists only once the answer is whole. */
+    static void download(ApiClient api, Call<?, ?> call, Path file) throws IOException {
         if (Files.exists(file)) {
             throw new WrongInputException("there is a file " + file + " already");
         }
         Path part = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try {
-            api.download(Call.of(ServerApi.TAKE_BACKUP).request(), part);
+            api.download(call.request(), part);
             Files.move(part, file);
         } finally {
             Files.deleteIfExists(part);

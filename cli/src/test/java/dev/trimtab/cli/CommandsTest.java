@@ -68,6 +68,14 @@ class CommandsTest {
     }
 
     @Test
+    void loginThroughTheBrowserNeedsAServerThatOffersIt() {
+        server.answer("GET /api/v1/login", 200, "{\"provider\": true}");
+
+        assertThat(place.run("login", "--browser").err()).contains("too old for --browser");
+        assertThat(place.run("login", "--browser", "--user", "olga").code()).isEqualTo(2);
+    }
+
+    @Test
     void tokenOfTheLoginGoesToItsServerAndToNoOther() throws IOException {
         try (var other = new ScriptedServer().answer("GET /api/v1/models", 200, "{\"models\": []}")) {
             place.run("models");

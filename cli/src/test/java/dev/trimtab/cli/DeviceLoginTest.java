@@ -19,7 +19,6 @@ class DeviceLoginTest {
     void eachSlowDownAddsFiveSecondsToAllFurtherPolls() throws IOException {
         String poll = "POST /api/v1/oidc/token";
         try (var server = new ScriptedServer()
-                        .answer("GET /api/v1/login", 200, "{\"provider\": true}")
                         .answer(
                                 "POST /api/v1/oidc/device",
                                 200,

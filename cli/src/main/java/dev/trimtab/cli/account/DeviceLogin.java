@@ -29,10 +29,9 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
         this(api, screen, DeviceLogin::pause);
     }
 
-    /** The token and the name; empty if the server has no identity provider, or that is down. */
+    /** Returns the token and the name, or empty if the identity provider is down. */
     public Optional<LoginDto> logIn() {
-        boolean hasProvider = Call.of(IdentityApi.GET_LOGIN_WAYS).send(api).provider();
-        return hasProvider ? begin().map(this::awaitConfirmation) : Optional.empty();
+        return begin().map(this::awaitConfirmation);
     }
 
     private Optional<DeviceLoginDto> begin() {
@@ -40,6 +39,8 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
             return Optional.of(Call.of(IdentityApi.LOG_IN_ON_ANOTHER_DEVICE).send(api));
         } catch (RefusedException e) {
             if (e.problem().status() != 503) {
+                screen.println("The login with a device code cannot begin. 'trimtab login --browser' needs none.");
+                screen.flush();
                 throw e;
             }
             screen.println(
@@ -55,6 +56,7 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
         boolean hasCode = !begun.completeAddress().equals(begun.address()); // Entra ID has no address with the code
         screen.println("in a browser, and " + (hasCode ? "check that it shows" : "enter") + " the code "
                 + Plain.of(begun.code()));
+        screen.println("If the provider blocks this kind of login, use 'trimtab login --browser'.");
         screen.flush();
         var confirmed = Call.of(IdentityApi.GET_TOKEN_OF_DEVICE).body(new DeviceTokenRequestDto(begun.request()));
         Duration pause = Duration.ofSeconds(Math.max(1, begun.interval()));

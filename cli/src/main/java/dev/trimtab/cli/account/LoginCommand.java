@@ -1,5 +1,7 @@
 package dev.trimtab.cli.account;
 
+import dev.trimtab.contract.identity.LoginWaysDto;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Session;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Option;
         description = "Logs in, and saves the token for later commands.",
         footer = {
             "",
-            "If the server has an identity provider, you confirm the login in a browser.",
+            "If the server has an identity provider, you confirm the login with a code, in a browser on any machine.",
             "With --user, or if no provider answers, the command asks for the password. Without a terminal, it reads the password from standard input.",
             "The server, the user and the TLS files default to those of the last login.",
             "The token is kept in ~/.config/trimtab/session.json, or in the file that TRIMTAB_SESSION names."
@@ -52,6 +54,11 @@ public final class LoginCommand implements Callable<Integer> {
     @Option(names = "--password-file", paramLabel = "FILE", description = "a file whose first line is the password")
     private @Nullable Path passwordFile;
 
+    @Option(
+            names = "--browser",
+            description = "signs in with the identity provider in a browser on this machine, without a device code")
+    private boolean usesBrowser;
+
     private final OutputOptions output;
 
     public LoginCommand(Terminal terminal) {
@@ -62,10 +69,19 @@ public final class LoginCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (user.isEmpty() && passwordFile == null) {
+        boolean usesPassword = !user.isEmpty() || passwordFile != null;
+        if (usesBrowser && usesPassword) {
+            throw new WrongInputException("--browser takes no --user and no --password-file");
+        }
+        if (!usesPassword) {
             Session place = server.loginPlace();
             try (var api = new ApiClient(place.server(), "", place.tls())) {
-                Optional<LoginDto> issued = new DeviceLogin(api, terminal.err()).logIn();
+                LoginWaysDto ways = Call.of(IdentityApi.GET_LOGIN_WAYS).send(api);
+                if (usesBrowser) {
+                    return loggedIn(place, new BrowserLogin(api, terminal).logIn(ways));
+                }
+                Optional<LoginDto> issued =
+                        ways.provider() ? new DeviceLogin(api, terminal.err()).logIn() : Optional.empty();
                 if (issued.isPresent()) {
                     return loggedIn(place, issued.get());
                 }

@@ -1,5 +1,11 @@
 package dev.trimtab.app;
 
+import dev.trimtab.app.keys.KeyFileAlarms;
+
+import dev.trimtab.app.doctor.DoctorFeature;
+
+import dev.trimtab.app.start.ServerConfig;
+
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
@@ -32,17 +38,17 @@ public final class FeatureList {
 
     /** Their makers; {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
-            Path data,
-            Path credentials,
+            ServerConfig config,
             CallHome callHome,
             UnrestoredTargets unrestored,
             Function<TargetId, Access> access,
             KeysFeature.Local keys) {
+        Path data = config.data();
         return List.of(
                 p -> new CredentialsFeature(
                         p.kernel(),
                         p.changeSets(),
-                        credentials,
+                        config.credentials(),
                         new DeviceRoutes(p.base().proxies(), callHome)),
                 p -> new KeysFeature(
                         p.kernel(),
@@ -51,6 +57,7 @@ public final class FeatureList {
                         () -> Stream.concat(Stream.of(p.base().identities().signingKey()), p.features().keys().stream())
                                 .toList(),
                         keys),
+                p -> new DoctorFeature(p, config, new KeyFileAlarms(keys.data())),
                 p -> new ServicesFeature(p.kernel(), p.ownership()),
                 p -> new GitOpsFeature(
                         p.kernel(),

@@ -115,8 +115,7 @@ final class Services implements AutoCloseable {
             this.features = parts.keep(new Features(
                     infrastructure(southbound, node),
                     FeatureList.of(
-                            config.data(),
-                            config.credentials(),
+                            config,
                             callHome,
                             southbound.unrestored(),
                             host::access,

@@ -1,5 +1,10 @@
 package dev.trimtab.app;
 
+import java.util.stream.Stream;
+
+import java.net.InetSocketAddress;
+
+import com.sun.net.httpserver.HttpServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -201,6 +206,40 @@ class KeycloakTest {
         assertThat(answer.body().path("name").asText()).isEqualTo("olga");
         String token = answer.body().path("token").asText();
         assertThat(GnmiProbe.get(server.gnmiPort(), token)).isEqualTo(Code.OK);
+    }
+
+    @Test
+    void commandLogsInThroughTheBrowserAndItsCodeIsValidOnce(@TempDir Path folder) throws Exception {
+        var command = new ProcessBuilder(ROOT.resolve("trimtab").toString(), "login", "--browser", "--server", here);
+        command.environment().put("TRIMTAB_SESSION", folder.resolve("session.json").toString());
+        Process login = command.start();
+        try (var browser = new Browser()) {
+            String address = login.errorReader().lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow();
+
+            assertThat(browser.signIn(browser.open(address), "olga", "aglo").body()).startsWith("You are logged in");
+            assertThat(login.waitFor()).isZero();
+            assertThat(login.inputReader().readLine()).endsWith("as olga");
+            assertThat(rest(JSON.readTree(folder.resolve("session.json").toFile()).findPath("token").asText())).isEqualTo(200);
+        } finally {
+            login.destroy();
+        }
+        assertThat(redeemTwice()).containsExactly(200, 401);
+    }
+
+    /** Plays the command, with the verifier and the challenge of RFC 7636, appendix B. */
+    private static List<Integer> redeemTwice() throws Exception {
+        HttpServer command = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        command.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        command.start();
+        try (var browser = new Browser()) {
+            var page = browser.open(here + "/api/v1/oidc/login?challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&port="
+                    + command.getAddress().getPort());
+            String code = browser.signIn(page, "olga", "aglo").uri().getQuery().replace("code=", "");
+            String request = "{'request': '" + code + "', 'verifier': 'dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk'}";
+            return Stream.generate(() -> server.sendWith("", "POST", "/api/v1/oidc/token", request).status()).limit(2).toList();
+        } finally {
+            command.stop(0);
+        }
     }
 
     @Test

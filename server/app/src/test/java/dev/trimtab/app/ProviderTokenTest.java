@@ -198,6 +198,38 @@ class ProviderTokenTest {
     }
 
     @Test
+    void codeForACommandOpensASessionOnlyWithItsVerifier() {
+        // The example of RFC 7636, appendix B.
+        String verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
+        String challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
+        String login = "/api/v1/oidc/login?port=5000&challenge=" + challenge;
+        Answer begun = server.sendWith("", "GET", login, "");
+        Map<String, String> query = Splitter.on('&')
+                .withKeyValueSeparator('=')
+                .split(URI.create(location(begun)).getRawQuery());
+        provider.issue("opaque", provider.idToken(claims -> claims.claim("nonce", query.get("nonce"))));
+        String callback = "/api/v1/oidc/callback?state=" + query.get("state");
+
+        Answer back = after(begun, "GET", callback + "&code=c");
+
+        assertThat(location(back)).startsWith("http://127.0.0.1:5000/" + challenge + "?code=");
+        assertThat(back.headers().allValues("Set-Cookie")).noneMatch(cookie -> cookie.startsWith("trimtab-session"));
+        String code = location(back).replaceFirst(".*code=", "");
+        String kept = begun.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(".*?=(.*?);.*", "$1");
+        assertThat(redeem(code, challenge).status()).isEqualTo(401);
+        assertThat(redeem(kept, verifier).status()).isEqualTo(401);
+        assertThat(rest(redeem(code, verifier).body().path("token").asText())).isEqualTo(200);
+        assertThat(location(after(begun, "GET", callback + "&error=access_denied"))).endsWith(challenge + "?error=refused");
+        for (String wrong : List.of(login.replace("5000", "80"), login + "@example.org", login.replace("port=5000&", ""))) {
+            assertThat(server.sendWith("", "GET", wrong, "").status()).isEqualTo(400);
+        }
+    }
+
+    private static Answer redeem(String code, String verifier) {
+        return server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': '%s', 'verifier': '%s'}".formatted(code, verifier));
+    }
+
+    @Test
     void auditLogSaysWhyASignInWasRefused() {
         assertThat(location(signIn("ida", claims -> claims.audience("wiki")))).endsWith("failed=refused");
         assertAudited("claim aud is 'wiki', but setting oidc-client is 'trimtab'");

@@ -24,6 +24,7 @@ public final class Instruments implements AutoCloseable {
     /** Counts and traces only; see {@link #serve}. */
     public Instruments(TelemetrySettings settings) {
         this.tracing = new Tracing(settings.otlp());
+        RecentLog.install();
         if (settings.hasJsonLog()) {
             JsonLog.install(tracing.timelines());
         }

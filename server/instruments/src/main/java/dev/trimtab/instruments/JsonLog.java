@@ -1,5 +1,7 @@
 package dev.trimtab.instruments;
 
+import java.util.function.Function;
+
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
@@ -85,7 +87,7 @@ public final class JsonLog extends EcsEncoder {
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
             fields.put("error.type", thrown.getClassName());
-            fields.put("error.stack_trace", withoutMessages(thrown));
+            fields.put("error.stack_trace", stackTrace(thrown, JsonLog::headline));
         }
         return fields;
     }
@@ -96,12 +98,13 @@ public final class JsonLog extends EcsEncoder {
         return OF_THE_PLATFORM.matcher(type).matches() ? type + ": " + thrown.getMessage() : type;
     }
 
-    private static String withoutMessages(IThrowableProxy thrown) {
+    /** Returns the frames of an exception and its causes, each below the {@code headline} that it gets. */
+    static String stackTrace(IThrowableProxy thrown, Function<IThrowableProxy, String> headline) {
         return Stream.iterate(thrown, Objects::nonNull, IThrowableProxy::getCause)
                 .limit(CAUSES_MAX)
                 .map(cause -> Stream.of(cause.getStackTraceElementProxyArray())
                         .map(frame -> "\n\t" + frame)
-                        .collect(Collectors.joining("", headline(cause), "")))
+                        .collect(Collectors.joining("", headline.apply(cause), "")))
                 .collect(Collectors.joining("\nCaused by: "));
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.sequences;
 
+import dev.trimtab.app.start.ServerConfig;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
@@ -46,8 +48,7 @@ final class Scenarios {
         return new Sequences(
                 LOADED.computeIfAbsent(scenario, Scenarios::load),
                 (data, unrestored) -> FeatureList.of(
-                        data,
-                        data,
+                        ServerConfig.parse(Map.of("data", data.toString(), "credentials", data.toString())),
                         new CallHome(),
                         unrestored,
                         _ -> {

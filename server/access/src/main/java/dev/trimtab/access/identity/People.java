@@ -329,4 +329,9 @@ public final class People {
     private static FailureException malformed(String message) {
         return new Failure.Malformed(Path.ROOT, message).asException();
     }
+
+    /** Returns whether a weak new password is refused. Otherwise it only gets a warning. */
+    public boolean refusesWeakPasswords() {
+        return weak.isRefused().getAsBoolean();
+    }
 }

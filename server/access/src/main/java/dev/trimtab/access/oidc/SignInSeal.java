@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import com.google.common.base.Strings;
 import com.nimbusds.jose.EncryptionMethod;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWEAlgorithm;
@@ -68,6 +69,8 @@ final class SignInSeal {
                 .claim("state", begun.state().getValue())
                 .claim("nonce", begun.nonce().getValue())
                 .claim("verifier", begun.verifier().getValue())
+                .claim("challenge", begun.challenge())
+                .claim("code", begun.code())
                 .expirationTime(Date.from(clock.instant().plus(PATIENCE)))
                 .build();
         var sealed = new EncryptedJWT(new JWEHeader(JWEAlgorithm.DIR, METHOD), claims);
@@ -91,7 +94,9 @@ final class SignInSeal {
                             claims.getStringClaim("page"),
                             new State(claims.getStringClaim("state")),
                             new Nonce(claims.getStringClaim("nonce")),
-                            new CodeVerifier(claims.getStringClaim("verifier"))))
+                            new CodeVerifier(claims.getStringClaim("verifier")),
+                            Strings.nullToEmpty(claims.getStringClaim("challenge")),
+                            Strings.nullToEmpty(claims.getStringClaim("code"))))
                     .filter(_ -> clock.instant().isBefore(end));
         } catch (ParseException | JOSEException _) {
             return Optional.empty();

@@ -1,5 +1,8 @@
 package dev.trimtab.access.oidc;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import com.google.common.hash.Hashing;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
@@ -105,8 +108,52 @@ public final class SignIns {
      * @param page which page the person wants
      */
     public Beginning begin(URI back, String page) {
-        BegunSignIn begun = BegunSignIn.of(back, page);
+        return begin(BegunSignIn.of(back, page, ""));
+    }
+
+    /** Begins a sign-in in a browser, for a command that listens on the browser's machine (RFC 8252, section 7.3). */
+    public Beginning beginForCommand(URI back, int port, String challenge) {
+        return begin(BegunSignIn.of(back, "http://127.0.0.1:" + port + "/" + challenge, challenge));
+    }
+
+    private Beginning begin(BegunSignIn begun) {
         return ask(() -> new Beginning(client.signInPage(begun), seal.close(begun), SignInSeal.PATIENCE));
+    }
+
+    /**
+     * Returns the address that takes the provider's answer to the command which has begun a sign-in, or empty for a sign-in to the portal.
+     * The command gets the provider's code under this server's seal. So its code is valid once, and the server remembers nothing.
+     *
+     * @param code empty if the provider has refused
+     */
+    public Optional<URI> handOver(String kept, String state, String code) {
+        return returned(kept, state)
+                .filter(begun -> !begun.challenge().isEmpty())
+                .map(begun -> URI.create(begun.page()
+                        + (code.isBlank() ? "?error=refused" : "?code=" + seal.close(begun.withCode(code)))));
+    }
+
+    private Optional<BegunSignIn> returned(String kept, String state) {
+        return seal.open(kept).filter(begun -> begun.state().getValue().equals(state));
+    }
+
+    /**
+     * Returns the session for the code of {@link #handOver}.
+     *
+     * @throws FailureException with {@code Unauthenticated} if the code is used, too old, or of another command
+     */
+    public String finishForCommand(String code, String verifier) {
+        String challenge = Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(Hashing.sha256().hashString(verifier, StandardCharsets.UTF_8).asBytes());
+        BegunSignIn one = seal.open(code)
+                .filter(begun -> !begun.code().isEmpty() && begun.challenge().equals(challenge))
+                .orElseThrow(SignIns::notBegun);
+        return session(one, one.code());
+    }
+
+    private static FailureException notBegun() {
+        return new Failure.Unauthenticated("this sign-in was not begun here, or too long ago: try again").asException();
     }
 
     /**
@@ -117,15 +164,17 @@ public final class SignIns {
      * @throws FailureException with {@code Unauthenticated} if it was not begun here, or the provider does not accept the code
      */
     public Finished finish(String kept, String state, String code) {
-        BegunSignIn one = seal.open(kept)
-                .filter(begun -> begun.state().getValue().equals(state))
-                .orElseThrow(
-                        () -> new Failure.Unauthenticated("this sign-in was not begun here, or too long ago: try again")
-                                .asException());
+        BegunSignIn one = returned(kept, state)
+                .filter(begun -> begun.challenge().isEmpty())
+                .orElseThrow(SignIns::notBegun);
+        return new Finished(session(one, code), one.page());
+    }
+
+    private String session(BegunSignIn begun, String code) {
         return askInTurn(codes, () -> {
-            OIDCTokens tokens =
-                    client.tokens(new AuthorizationCodeGrant(new AuthorizationCode(code), one.back(), one.verifier()));
-            return new Finished(sessions.begin(tokens, Optional.of(one.nonce())), one.page());
+            OIDCTokens tokens = client.tokens(
+                    new AuthorizationCodeGrant(new AuthorizationCode(code), begun.back(), begun.verifier()));
+            return sessions.begin(tokens, Optional.of(begun.nonce()));
         });
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SignInSealTest {
     private static final BegunSignIn BEGUN =
-            BegunSignIn.of(URI.create("https://trimtab.example.org/api/v1/oidc/callback"), "/portal/targets?q=ä");
+            BegunSignIn.of(URI.create("https://trimtab.example.org/api/v1/oidc/callback"), "/portal/targets?q=ä", "");
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
     private final SignInSeal seal = SignInSeal.of(ConfigStore.inMemory(), now::get);

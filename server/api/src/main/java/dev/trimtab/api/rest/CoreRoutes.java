@@ -123,7 +123,7 @@ final class CoreRoutes {
     }
 
     private void sessions(ProviderResource provider) {
-        routes.answer(IdentityApi.GET_LOGIN_WAYS, _ -> provider.ways());
+        routes.answer(IdentityApi.GET_LOGIN_WAYS, provider::ways);
         routes.handle(IdentityApi.LOG_IN_WITH_PROVIDER, provider::begin);
         routes.handle(IdentityApi.RETURN_FROM_PROVIDER, call -> provider.finish(call.ctx()));
         routes.answer(IdentityApi.LOG_IN_ON_ANOTHER_DEVICE, provider::device);

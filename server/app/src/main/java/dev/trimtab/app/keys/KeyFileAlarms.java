@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The key files of all nodes. */
-record KeyFileAlarms(DataKeys data) implements AlarmSource {
+public record KeyFileAlarms(DataKeys data) implements AlarmSource {
     private static final AlarmType BROKEN =
             new AlarmType("key-file-broken", "Put the right key file back before the node stops.");
     private static final AlarmType UNUSED = new AlarmType("key-file-unused", "Give every node the newest key file.");

@@ -78,6 +78,7 @@ import org.jspecify.annotations.Nullable;
  * @param telemetry metrics, the format of the log, and traces
  * @param certificates the files that the settings {@code *-certificate} and {@code *-authorities} name
  * @param limits the bounds
+ * @param shown the settings that were given, for a bug report. Only numbers and listening addresses have their values
  */
 public record ServerConfig(
         Path data,
@@ -100,7 +101,8 @@ public record ServerConfig(
         Optional<BackupSchedule> backups,
         TelemetrySettings telemetry,
         CertificateFiles certificates,
-        Limits limits) {
+        Limits limits,
+        List<String> shown) {
 
     /** As a browser sends it: without a default port, path or capital letters. */
     private static final Pattern ORIGIN = Pattern.compile("https?://[a-z0-9.\\-\\[\\]:]+");
@@ -277,7 +279,8 @@ public record ServerConfig(
                                 settings.number(
                                         "model-characters-max", 1, 1 << 30, ModelBounds.DEFAULT.charactersMax()),
                                 settings.number("model-sources-max", 1, 1_000_000, ModelBounds.DEFAULT.sourcesMax()),
-                                settings.number("model-nodes-max", 1, 100_000_000, ModelBounds.DEFAULT.nodesMax()))));
+                                settings.number("model-nodes-max", 1, 100_000_000, ModelBounds.DEFAULT.nodesMax()))),
+                settings.shown());
         settings.refuseUnknown();
         config.requireLoopbackWithoutTls();
         return config;
@@ -292,7 +295,8 @@ public record ServerConfig(
         }
     }
 
-    private static boolean isLoopback(String host) {
+    /** Returns whether a host is this machine by its text alone. */
+    public static boolean isLoopback(String host) {
         return host.equals("localhost") || host.matches("\\[?::1]?") || host.matches("127(\\.\\d{1,3}){3}");
     }
 
@@ -305,6 +309,15 @@ public record ServerConfig(
 
         Settings(Map<String, String> values) {
             this.values = values;
+        }
+
+        /** Called when all settings have been read, since only then it is known which ones are numbers. */
+        List<String> shown() {
+            return values.keySet().stream()
+                    .sorted()
+                    .map(key -> key + " = "
+                            + (ranges.containsKey(key) || key.matches("[a-z-]+-address|log-format") ? values.get(key) : "(set)"))
+                    .toList();
         }
 
         String text(String key, String fallback) {

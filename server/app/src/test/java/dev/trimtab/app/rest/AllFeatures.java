@@ -1,5 +1,9 @@
 package dev.trimtab.app.rest;
 
+import java.util.Map;
+
+import dev.trimtab.app.start.ServerConfig;
+
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
@@ -27,8 +31,7 @@ public final class AllFeatures {
 
     static List<Function<Platform, Feature>> of(Path folder) {
         return FeatureList.of(
-                folder,
-                folder,
+                ServerConfig.parse(Map.of("data", folder.toString(), "credentials", folder.toString())),
                 new CallHome(),
                 new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}, _ -> {}),
                 _ -> {

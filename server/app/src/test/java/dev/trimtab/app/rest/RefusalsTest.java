@@ -277,6 +277,8 @@ final class RefusalsTest {
         "GET,    /api/v1/sessions?user=admin,                      403, 403",
         "DELETE, /api/v1/sessions?user=admin,                      403, 403",
         "DELETE, /api/v1/sessions/1,                               404, 404",
+        "GET,    /api/v1/doctor,                                   403, 403",
+        "GET,    /api/v1/doctor/bundle,                            403, 403",
         "GET,    /api/v1/keys,                                     403, 403",
         "POST,   /api/v1/keys/data/rotate,                         403, 403",
         "POST,   /api/v1/keys/after-theft?new-key=1,               403, 403",

@@ -65,17 +65,31 @@ public final class ProviderResource {
         return URI.create(server + path);
     }
 
-    public LoginWaysDto ways() {
-        return new LoginWaysDto(true, signIns.isPresent());
+    public LoginWaysDto ways(Call<?> call) {
+        var ways = new LoginWaysDto(true, signIns.isPresent());
+        return signIns.isEmpty()
+                ? ways
+                : ways.withBrowserAddress(here(call.ctx(), IdentityApi.LOG_IN_WITH_PROVIDER.path()).toString());
     }
 
     /** {@code GET /api/v1/oidc/login?to=PAGE}: sends the browser to the provider. */
     public void begin(Call<?> call) {
         Context ctx = call.ctx();
-        SignIns.Beginning beginning =
-                signIns().begin(here(ctx, CALLBACK), portal(call.query().text("to", "/")));
+        String port = call.query().text("port", "");
+        String challenge = call.query().text("challenge", "");
+        SignIns.Beginning beginning = port.isEmpty() && challenge.isEmpty()
+                ? signIns().begin(here(ctx, CALLBACK), portal(call.query().text("to", "/")))
+                : beginForCommand(ctx, port, challenge);
         setCookie(ctx, beginning.kept(), beginning.patience());
         ctx.header("Cache-Control", "no-store").redirect(beginning.provider().toString());
+    }
+
+    private SignIns.Beginning beginForCommand(Context ctx, String port, String challenge) {
+        int number = port.matches("[0-9]{4,5}") ? Integer.parseInt(port) : 0;
+        if (number < 1024 || number > 65535 || !challenge.matches("[A-Za-z0-9_-]{43}")) {
+            throw Json.malformed("a command's login needs a 'port' of 1024 to 65535, and a 'challenge' of the method S256");
+        }
+        return signIns().beginForCommand(here(ctx, CALLBACK), number, challenge);
     }
 
     /** A page of the portal, whatever is asked for: nobody is led to another site. */
@@ -93,9 +107,15 @@ public final class ProviderResource {
         @Nullable String kept = ctx.cookie(COOKIE);
         setCookie(ctx, "", Duration.ZERO);
         ctx.header("Cache-Control", "no-store").header("Referrer-Policy", "no-referrer");
+        Optional<String> command = kept == null || state == null
+                ? Optional.empty()
+                : signIns.flatMap(all -> all.handOver(kept, state, Objects.requireNonNullElse(code, "")))
+                        .map(URI::toString);
         if (state == null || code == null || code.isBlank() || kept == null) {
             authenticator.refused(SessionResource.origin(ctx), new Failure.Unauthenticated(incomplete(ctx)));
-            ctx.redirect(LOGIN_PAGE + "?failed=refused");
+            ctx.redirect(command.orElse(LOGIN_PAGE + "?failed=refused"));
+        } else if (command.isPresent()) {
+            ctx.redirect(command.get());
         } else {
             finish(ctx, kept, state, code);
         }
@@ -156,13 +176,17 @@ public final class ProviderResource {
                 (int) device.lifetime().toSeconds());
     }
 
-    /** {@code POST /api/v1/oidc/token}: the token of who has confirmed there; 202 for who has not yet. */
+    /** {@code POST /api/v1/oidc/token}: answers with the token of a login that is confirmed, and with 202 until then. */
     public JsonNode token(Call<DeviceTokenRequestDto> call) {
         Context ctx = call.ctx();
         SignIns known = signIns();
         String request = call.body().request();
         if (request.isBlank()) {
             throw Json.malformed("'request' in the body is empty");
+        }
+        String verifier = call.body().verifier();
+        if (verifier != null) {
+            return loggedIn(ctx, recorded(ctx, () -> known.finishForCommand(request, verifier)));
         }
         SignIns.Poll poll = recorded(ctx, () -> known.finishOnOtherDevice(request, ctx.ip()));
         ctx.status(poll.session().isPresent() ? 200 : 202);

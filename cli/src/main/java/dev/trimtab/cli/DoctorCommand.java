@@ -1,0 +1,64 @@
+package dev.trimtab.cli;
+
+import dev.trimtab.contract.doctor.DoctorFindingDto;
+
+import dev.trimtab.client.Json;
+
+import dev.trimtab.contract.doctor.DoctorApi;
+
+import dev.trimtab.cli.common.OutputOptions;
+
+import dev.trimtab.contract.doctor.DiagnosisDto;
+
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Table;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** {@code doctor [--bundle FILE]}. */
+final class DoctorCommand {
+    private static final Set<String> FAULTS = Set.of("problem", "warning");
+
+    private DoctorCommand() {}
+
+    static void declare(Declaration doctor) {
+        doctor.describe(
+                "Checks a running server for production, and for the usual trouble. For administrators only.",
+                "The exit code is 4 if there is a problem or a warning.");
+        var bundle = doctor.optionOf(
+                "--bundle FILE",
+                "writes a zip for a bug report instead. It has the names of targets, and no configured value or secret",
+                Path.class);
+        OutputOptions output = doctor.output();
+        doctor.runs(api -> {
+            if (bundle.get().isPresent()) {
+                Path file = bundle.get().get();
+                BackupCommand.download(api, Call.of(DoctorApi.GET_SUPPORT_BUNDLE), file);
+                output.print(
+                        Json.object().put("file", file.toString()),
+                        () -> List.of(file + " has the bundle. Its files are plain text, which you can read before you send them"));
+                return ExitCode.OK;
+            }
+            DiagnosisDto diagnosis = output.print(
+                    api, Call.of(DoctorApi.CHECK_SERVER).query("time", Instant.now().toString()), DoctorCommand::lines);
+            return diagnosis.findings().stream().anyMatch(one -> FAULTS.contains(one.status()))
+                    ? ExitCode.DIFFERENT
+                    : ExitCode.OK;
+        });
+    }
+
+    private static List<String> lines(DiagnosisDto diagnosis) {
+        var table = new Table("status", "check", "finding");
+        for (DoctorFindingDto finding : diagnosis.findings()) {
+            table.row(finding.status(), finding.check(), finding.text());
+            if (finding.remedy() != null) {
+                table.row(" ", " ", finding.remedy());
+            }
+        }
+        return table.lines();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.trimtab.cli.account;
+
+import dev.trimtab.contract.identity.IdentityApi;
+
+import dev.trimtab.contract.identity.DeviceTokenRequestDto;
+
+import dev.trimtab.client.NoAnswerException;
+
+import dev.trimtab.client.WrongInputException;
+
+import dev.trimtab.contract.identity.LoginDto;
+
+import dev.trimtab.contract.identity.LoginWaysDto;
+
+import dev.trimtab.cli.common.Terminal;
+
+import dev.trimtab.client.ApiClient;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.text.Plain;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** Logs somebody in through a browser on this machine, which brings a one-time code to a loopback port. Source: RFC 8252 and RFC 7636. */
+record BrowserLogin(ApiClient api, Terminal terminal) {
+    /** The server forgets a sign-in after this time. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+    private static final String CODE = "code=";
+
+    LoginDto logIn(LoginWaysDto ways) throws IOException {
+        String address = ways.browserAddressOr("");
+        if (!address.matches("https?://\\S+")) {
+            throw new WrongInputException(
+                    ways.provider()
+                            ? "this server is too old for --browser; log in without it"
+                            : "this server has no identity provider; log in with --user");
+        }
+        byte[] random = new byte[32];
+        new SecureRandom().nextBytes(random);
+        String verifier = BASE64.encodeToString(random);
+        String challenge = challenge(verifier);
+        var login = new CompletableFuture<LoginDto>();
+        HttpServer listener = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        // Other programs and web pages do not know the path, so they cannot end the login.
+        listener.createContext("/" + challenge, exchange -> answer(exchange, verifier, login));
+        listener.start();
+        try {
+            open(address + "?port=" + listener.getAddress().getPort() + "&challenge=" + challenge);
+            return login.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException refusal
+                    ? refusal
+                    : new NoAnswerException("no browser has come back within " + TIMEOUT.toMinutes() + " minutes", e);
+        } finally {
+            listener.stop(1);
+        }
+    }
+
+    private static String challenge(String verifier) {
+        try {
+            return BASE64.encodeToString(
+                    MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(StandardCharsets.US_ASCII)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    private void open(String address) {
+        terminal.err().println("Open this address in a browser on this machine:");
+        terminal.err().println(Plain.of(address));
+        terminal.err().flush();
+        if (terminal.isInteractive()) {
+            boolean isMac = System.getProperty("os.name").startsWith("Mac");
+            if (isMac || terminal.environment().containsKey("DISPLAY") || terminal.environment().containsKey("WAYLAND_DISPLAY")) {
+                start(isMac ? "open" : "xdg-open", address);
+            }
+        }
+    }
+
+    private static void start(String opener, String address) {
+        try {
+            new ProcessBuilder(opener, address)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException _) {
+            // The person has the address on the screen.
+        }
+    }
+
+    private void answer(HttpExchange exchange, String verifier, CompletableFuture<LoginDto> login) throws IOException {
+        String query = String.valueOf(exchange.getRequestURI().getRawQuery());
+        String text = "The login has failed. The terminal says why.";
+        try {
+            if (!query.startsWith(CODE)) {
+                throw new WrongInputException("the identity provider has refused the login; the audit log says why");
+            }
+            var request = new DeviceTokenRequestDto(query.substring(CODE.length())).withVerifier(verifier);
+            login.complete(LoginDto.of(
+                    Call.of(IdentityApi.GET_TOKEN_OF_DEVICE).body(request).json(api)));
+            text = "You are logged in at the terminal. You can close this page.";
+        } catch (RuntimeException e) {
+            login.completeExceptionally(e);
+        }
+        try (exchange) {
+            byte[] body = text.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            exchange.getResponseHeaders().set("Cache-Control", "no-store");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.trimtab.app.doctor;
+
+import dev.trimtab.store.backup.BackupSchedule;
+
+import dev.trimtab.model.TargetId;
+
+import dev.trimtab.core.target.Selector;
+
+import dev.trimtab.core.feed.Targets;
+
+import dev.trimtab.feature.alarms.source.NodeAlarms;
+
+import dev.trimtab.feature.alarms.source.ServerAlarms;
+
+import dev.trimtab.feature.alarms.source.ModelAlarms;
+
+import dev.trimtab.core.read.DataNode;
+
+import dev.trimtab.engine.schema.Content;
+
+import dev.trimtab.core.target.ConnectionSettings;
+
+import static dev.trimtab.app.doctor.Diagnosis.Status.PROBLEM;
+import static dev.trimtab.app.doctor.Diagnosis.Status.UNCHECKED;
+import static dev.trimtab.app.doctor.Diagnosis.Status.WARNING;
+
+import com.google.common.hash.Hashing;
+import dev.trimtab.api.platform.Platform;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The checklist for production of {@code docs/concepts/security.md}. Faults that have an alarm are left to its source. */
+record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofSeconds(30);
+    private static final int NAMED_MAX = 5;
+    private static final int DIGEST_LENGTH = 16;
+
+    /** Blocks while the other members of a cluster are asked. */
+    List<Diagnosis.Result> run(Optional<Instant> callersTime) throws InterruptedException {
+        var found = new Diagnosis();
+        callersTime.ifPresent(time -> clock(time, found));
+        tls(found);
+        metricsPort(found);
+        devices(found);
+        passwords(found);
+        backups(found);
+        keyCopy(found);
+        alarmRoutes(found);
+        found.ask(keyFiles, "key-file", "The key file opens the data.");
+        found.ask(new ModelAlarms(platform.kernel().models()), "secrets", "No model has known passwords without a mark.");
+        found.ask(
+                new ServerAlarms(
+                        platform.kernel(),
+                        platform.base().supervisor(),
+                        platform.workflows(),
+                        () -> ServerAlarms.Disk.of(config.data().toFile())),
+                "server",
+                "The disk and the memory have room, and no background work fails.");
+        found.ask(
+                new NodeAlarms(platform.base().cluster(), platform.kernel().clock()),
+                config.cluster().isPresent() ? "members" : "certificates",
+                (config.cluster().isPresent() ? "All members are ready, and their clocks agree. " : "")
+                        + "No certificate is about to expire.");
+        return found.results();
+    }
+
+    private void clock(Instant callers, Diagnosis found) {
+        Duration skew = Duration.between(callers, platform.kernel().clock().instant());
+        if (skew.abs().compareTo(CLOCK_SKEW_MAX) <= 0) {
+            found.ok("clock", "The server's clock agrees with yours.");
+        } else {
+            found.add(
+                    "clock",
+                    WARNING,
+                    "The server's clock is " + skew.abs().toSeconds() + " s " + (skew.isNegative() ? "behind" : "ahead of") + " yours.",
+                    "Run NTP on both machines. Tokens and rollback timers follow the server's clock.");
+        }
+    }
+
+    private void tls(Diagnosis found) {
+        if (config.tls().isPresent()) {
+            found.ok("tls", "REST and gNMI use TLS.");
+        } else if (config.http().url().filter(url -> "https".equals(url.getScheme())).isPresent()) {
+            found.ok("tls", "The server listens only on its own machine, and rest-url names a proxy with TLS.");
+        } else {
+            found.add(
+                    "tls",
+                    WARNING,
+                    "The server has no certificate, so it listens only on its own machine.",
+                    "Set tls-certificate and tls-key. Behind a proxy with TLS, set rest-url.");
+        }
+    }
+
+    private void metricsPort(Diagnosis found) {
+        if (config.telemetry().metricsPort() > 0 && !ServerConfig.isLoopback(config.telemetry().metricsAddress())) {
+            found.add(
+                    "metrics-port",
+                    UNCHECKED,
+                    "The port " + config.telemetry().metricsPort() + " shows the names of targets, without TLS or a login.",
+                    "Check that a firewall or a network policy lets only Prometheus reach it.");
+        }
+    }
+
+    private void devices(Diagnosis found) {
+        Targets targets = platform.kernel().targets();
+        List<String> open = targets.matching(Selector.parse("*")).stream()
+                .filter(target -> targets.settings(target).stream()
+                        .flatMap(settings -> settings.backends().values().stream())
+                        .anyMatch(Checklist::isUnencrypted))
+                .map(TargetId::value)
+                .sorted()
+                .toList();
+        if (open.isEmpty()) {
+            found.ok("device-tls", "No gNMI device on another machine is reached without TLS.");
+        } else {
+            found.add(
+                    "device-tls",
+                    WARNING,
+                    "These targets get their configuration without TLS: "
+                            + String.join(", ", open.subList(0, Math.min(open.size(), NAMED_MAX)))
+                            + (open.size() > NAMED_MAX ? " and " + (open.size() - NAMED_MAX) + " more." : "."),
+                    "Turn TLS on at each device, and delete connection/tls of its target.");
+        }
+    }
+
+    private static boolean isUnencrypted(ConnectionSettings connection) {
+        return connection.adapter() == null
+                && connection.netconf() == null
+                && !connection.security().tls()
+                && !connection.addresses().stream().allMatch(ServerConfig::isLoopback);
+    }
+
+    private void passwords(Diagnosis found) {
+        if (platform.base().identities().people().refusesWeakPasswords()) {
+            found.ok("passwords", "Weak passwords are refused.");
+        } else {
+            found.add(
+                    "passwords",
+                    WARNING,
+                    "Users can choose weak passwords.",
+                    "Run 'trimtab set -t system /system/passwords/weak refuse'.");
+        }
+    }
+
+    private DataNode system(Content content) {
+        return DataNode.root(platform.kernel().targets().require(TargetId.SYSTEM), content).at("system");
+    }
+
+    private void backups(Diagnosis found) {
+        Path folder = config.backups().map(BackupSchedule::folder).orElse(null);
+        String last = system(Content.STATE).at("backups").text("last-success");
+        if (folder == null) {
+            found.add("backups", PROBLEM, "The server takes no backups.", "Set backup-folder to a folder on another disk.");
+        } else if (last.isEmpty()) {
+            found.add("backups", WARNING, "No scheduled backup has succeeded yet.", "See 'trimtab get -t system /system/backups'.");
+        } else if (isOnSameDisk(folder, config.data())) {
+            found.add(
+                    "backups",
+                    WARNING,
+                    "The backups are on the same file system as the data.",
+                    "Set backup-folder to a folder on another disk, or copy the backups to another machine.");
+        } else {
+            found.ok("backups", "The last backup is from " + last + ", and is not on the data's file system.");
+        }
+    }
+
+    private static boolean isOnSameDisk(Path one, Path other) {
+        try {
+            return Files.getFileStore(one).equals(Files.getFileStore(other));
+        } catch (IOException _) {
+            return false; // The next backup fails then, and has an alarm.
+        }
+    }
+
+    /** The server cannot know of a copy, so it gives what a copy can be compared with. */
+    private void keyCopy(Diagnosis found) {
+        Path file = config.dataKey().path();
+        if (config.backups().filter(backups -> file.startsWith(backups.folder())).isPresent()) {
+            found.add("key-copy", PROBLEM, "The key file is in the folder of the backups that it protects.", "Move it, and set data-key.");
+        }
+        try {
+            if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+                found.add("key-copy", PROBLEM, "Every user of the machine may read the key file.", "Run 'chmod o-r " + file + "'.");
+            }
+            String digest = Hashing.sha256().hashBytes(Files.readAllBytes(file)).toString();
+            found.add(
+                    "key-copy",
+                    UNCHECKED,
+                    "Without a copy of " + file + ", no backup can be restored after the loss of this machine.",
+                    "Keep a copy apart from the backups. Its sha256sum begins with " + digest.substring(0, DIGEST_LENGTH) + ".");
+        } catch (IOException e) {
+            found.add("key-copy", PROBLEM, "The key file " + file + " cannot be read.", "Put it back before the server stops.");
+        }
+    }
+
+    private void alarmRoutes(Diagnosis found) {
+        if (system(Content.CONFIG).at("alarms").entries("route").isEmpty()) {
+            found.add(
+                    "alarm-routes",
+                    WARNING,
+                    "No route sends alarms to anybody.",
+                    "Add one under /system/alarms/route, or load deploy/monitoring/alerts.yaml into Prometheus.");
+        } else {
+            found.ok("alarm-routes", "A route sends alarms.");
+        }
+    }
+}
