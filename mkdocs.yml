@@ -74,6 +74,7 @@ nav:
           - how-to/create-slices.md
           - how-to/isolate-a-slice.md
           - how-to/measure-sd-core.md
+          - how-to/link-to-logs.md
           - how-to/connect-sd-ran.md
           - how-to/move-from-roc.md
       - Automate:

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, afterEach, before, it } from 'node:test';
-import { findings } from './accessibility.mjs';
+import { findings, look } from './accessibility.mjs';
 import { Backend } from './backend.mjs';
 import { Portal } from './server.mjs';
 
@@ -92,7 +92,7 @@ it('keeps the live state of what is committed while there is a draft', async () 
   assert.equal(await changed.count(), 0);
 });
 
-it('shows on the first page what is not measured, and counts a shared user plane once', async () => {
+it('shows on the first page what is not measured, counts a shared user plane once, and links to logs', async () => {
   const TELEMETRY = '/api/v1/targets/system/data?path=/system/telemetry';
   const page = await portal.signedIn('');
   const figure = name => page.getByRole('listitem').filter({ hasText: 'works' }).getByRole('group', { name }).last();
@@ -125,8 +125,60 @@ it('shows on the first page what is not measured, and counts a shared user plane
     await page.reload();
     await figure('Uplink').getByText('12.3 Mbit/s').waitFor();
     assert.deepEqual(await findings(page, width => portal.picture(page, `figures ${width}`)), []);
+    await linksToLogs(page);
   } finally {
     await portal.request('DELETE', TELEMETRY);
     prometheus.close();
   }
 });
+
+/** With a dial for the slices' uplink. */
+async function linksToLogs(page) {
+  const link = (name, path, leaf) => ({ name, model: 'aether', path, server: 'https://logs.example', page: `/?of={${leaf}}&from={from}&to={to}` });
+  const links = [link('slice', '/site/slice', '/site/slice/slice-id'), link('site', '/site', '/site/site-id')];
+  const rule = { model: 'aether', path: '/site/slice/measured/uplink', above: 1 };
+  const RULE = '/api/v1/targets/system/data?path=/system/alarms/rule[name=busy]';
+  const SLICE = '/site[site-id=berlin]/slice[slice-id=video]';
+  const anchor = (name, within = page) => within.getByRole('link', { name });
+  const range = async locator => {
+    const { searchParams } = new URL(await locator.getAttribute('href'));
+    const [from, to] = ['from', 'to'].map(end => Date.parse(searchParams.get(end)));
+    return { of: searchParams.get('of'), minutes: (to - from) / 60_000, middle: (from + to) / 2 };
+  };
+  const seconds = time => Math.floor(Date.parse(time) / 1000) * 1000;
+  await portal.request('PATCH', '/api/v1/targets/system/data?path=/system/telemetry', { link: links });
+
+  await page.goto(`${portal.url}/portal/targets/works?path=${SLICE}`);
+  const ofSlice = anchor('Logs: Slice video');
+  assert.equal((await range(ofSlice)).minutes, 60);
+  assert.equal(await ofSlice.getAttribute('rel'), 'noopener noreferrer');
+  await look(portal, page, 'links of a dial');
+  await page.getByLabel('Period of Uplink').selectOption('Last day');
+  await page.waitForFunction(() => {
+    const parameters = new URLSearchParams(document.querySelector('tt-dial-card tt-link-list a')?.search);
+    return Date.parse(parameters.get('to')) - Date.parse(parameters.get('from')) === 86_400_000;
+  });
+
+  await page.goto(`${portal.url}/portal/targets/works?path=/site[site-id=berlin]`);
+  assert.equal((await range(anchor('Logs: Site berlin'))).of, 'berlin');
+  await look(portal, page, 'links of a site');
+
+  const { transaction } = await portal.request('PUT', `${DATA}?path=${SLICE}/description`, 'Cameras');
+  const { time } = await portal.request('GET', `/api/v1/transactions/${transaction}`);
+  await page.goto(`${portal.url}/portal/history/${transaction}`);
+  assert.deepEqual(await range(anchor('Logs: works / Site berlin / Slice video')), { of: 'video', minutes: 30, middle: seconds(time) });
+  await look(portal, page, 'links of a transaction');
+
+  await portal.request('PUT', RULE, rule);
+  try {
+    await page.goto(`${portal.url}/portal/`);
+    const row = page.locator('tt-alarm-row').filter({ hasText: 'Slice video, Measured, Uplink' }).last();
+    await row.scrollIntoViewIfNeeded();
+    const { alarms } = await portal.request('GET', '/api/v1/alarms');
+    const { raised } = alarms.flatMap(one => [one, ...one.beneath]).find(one => one.resource.includes(`${SLICE}/measured`));
+    assert.deepEqual(await range(anchor('Logs: Slice video', row)), { of: 'video', minutes: 30, middle: seconds(raised) });
+    await look(portal, page, 'links of an alarm');
+  } finally {
+    await portal.request('DELETE', RULE);
+  }
+}

@@ -78,6 +78,7 @@ export type Slot =
   | 'selection' // below the buttons for the ticked entries of a list; inputs `target` and `entries`
   | 'field' // below a field, for administrators; input `spot`
   | 'commit' // below the button that commits the basket; inputs `comment`, `isReady`, and the page's `attempt`
+  | 'alarm' // below an alarm's advice; input `alarm`
   | 'transaction'; // input `transaction`
 
 /** A component in a slot. It shows nothing where it does not apply. */

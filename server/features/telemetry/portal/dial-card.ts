@@ -6,13 +6,14 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { refresh } from '@portal/ui/refresh';
 import { Graph } from './graph';
+import { NodeLinks } from './node-links';
 
 const HISTORY_PACE = 30_000;
 
 /** One measurement: its value against its setting, and its past. */
 @Component({
   selector: 'tt-dial-card',
-  imports: [Graph, Pill],
+  imports: [Graph, NodeLinks, Pill],
   template: `
     <div class="row">
       <h2 class="grow">{{ name() }}</h2>
@@ -43,6 +44,7 @@ const HISTORY_PACE = 30_000;
         [label]="name() + ' in the ' + period().name.toLowerCase() + ', at most ' + text(drawn.peak)"
       />
     }
+    <tt-node-links [target]="target()" [path]="dial().path" [minutes]="period().minutes" />
   `,
   styles: `
     :host {

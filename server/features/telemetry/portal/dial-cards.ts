@@ -7,19 +7,23 @@ import { formatPath, keyBelow, parsePath, Path } from '@portal/model/path';
 import { latest } from '@portal/ui/latest';
 import { refresh } from '@portal/ui/refresh';
 import { DialCard } from './dial-card';
+import { NodeLinks } from './node-links';
 
 const PACE = 5000;
 
-/** The measurements of one object, and which of those that its hints name are missing. */
+/** The measurements of one object, and which of those that its hints name are missing. An object without measurements still has its links. */
 @Component({
   selector: 'tt-dial-cards',
-  imports: [DialCard],
+  imports: [DialCard, NodeLinks],
   template: `
     @for (one of measured(); track one.dial.path) {
       <tt-dial-card class="card" [target]="target()" [dial]="one.dial" [name]="one.name" />
     }
     @if (unmeasured(); as names) {
       <p class="card soft">{{ names }}: not measured. The server's administrator can add a dial, which reads the value from Prometheus.</p>
+    }
+    @if (measured()?.length === 0) {
+      <tt-node-links [target]="target()" [path]="place()" />
     }
   `,
   styles: `
@@ -31,6 +35,9 @@ const PACE = 5000;
     .card {
       margin-top: 18px;
     }
+    tt-node-links {
+      grid-column: 1 / -1;
+    }
   `,
 })
 export class DialCards {
@@ -39,7 +46,7 @@ export class DialCards {
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
 
-  private readonly place = computed(() => formatPath(this.path()));
+  protected readonly place = computed(() => formatPath(this.path()));
   private readonly dials = resource({
     params: () => ({ target: this.target(), path: this.place() }),
     loader: ({ params: { target, path }, abortSignal }) => this.api.dials(target, path, abortSignal),

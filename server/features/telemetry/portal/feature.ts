@@ -3,11 +3,14 @@ import { Extension, setting } from '@portal/ui/extension';
 export const FEATURE: Extension = {
   menu: [
     { group: 'This server', rank: 30, name: 'Dials', ...setting('/system/telemetry/dial'), words: 'measurements prometheus telemetry' },
+    { group: 'This server', name: 'Links to logs', ...setting('/system/telemetry/link'), words: 'grafana loki kibana', isUnlisted: true },
   ],
   cards: [
     { slot: 'node-values', load: () => import('./dial-cards').then(m => m.DialCards) },
     { slot: 'figure', load: () => import('./dial-sum').then(m => m.DialSum) },
     { slot: 'field', at: '/system/telemetry/dial/query', load: () => import('./dial-preview').then(m => m.DialPreview) },
+    { slot: 'alarm', load: () => import('./alarm-links').then(m => m.AlarmLinks) },
+    { slot: 'transaction', load: () => import('./transaction-links').then(m => m.TransactionLinks) },
     { slot: 'transaction', load: () => import('./timeline-card').then(m => m.TimelineCard) },
   ],
 };

@@ -6,10 +6,11 @@ import { AnswerOf, QueryOf, url } from '@portal/api/url';
 
 export type Dial = AnswerOf<'/api/v1/targets/{target}/dials', 'get'>['dials'][number];
 type History = '/api/v1/targets/{target}/dials/history';
+export type Links = AnswerOf<'/api/v1/targets/{target}/links', 'get'>;
 export type Preview = AnswerOf<'/api/v1/dials/{name}/preview', 'post'>;
 export type Timeline = AnswerOf<'/api/v1/transactions/{index}/timeline', 'get'>;
 
-/** Measurements, and the stages of transactions. */
+/** Measurements, links to logs, and the stages of transactions. */
 @Injectable({ providedIn: 'root' })
 export class Telemetry {
   private readonly http = inject(Http);
@@ -30,6 +31,14 @@ export class Telemetry {
   /** Runs the query of a dial as the basket and these operations would leave it. */
   preview(name: string, operations: Operation[]): Promise<Preview> {
     return this.http.post(url('/api/v1/dials/{name}/preview', { name }), { operations }, this.basket.view());
+  }
+
+  links(target: string, query: QueryOf<'/api/v1/targets/{target}/links', 'get'>, signal?: AbortSignal): Promise<Links> {
+    return this.http.get(url('/api/v1/targets/{target}/links', { target }), query, signal);
+  }
+
+  transactionLinks(index: number, signal?: AbortSignal): Promise<Links> {
+    return this.http.get(url('/api/v1/transactions/{index}/links', { index }), undefined, signal);
   }
 
   timeline(index: number, signal?: AbortSignal): Promise<Timeline> {

@@ -8,6 +8,7 @@ import { Alarm, isSevere, whatOf, whereOf } from '../../model/alarms';
 import { parsePath } from '../../model/path';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
+import { Cards } from '../../ui/cards';
 import { Pill, Tone } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { UrlText } from '../../ui/url-text';
@@ -17,7 +18,7 @@ import { MessagePipe } from '../../ui/message-pipe';
 /** One alarm: what is wrong, where, why, and what to do. */
 @Component({
   selector: 'tt-alarm-row',
-  imports: [Ago, LastChange, MessagePipe, Pill, ProblemNote, RouterLink, UrlText],
+  imports: [Ago, Cards, LastChange, MessagePipe, Pill, ProblemNote, RouterLink, UrlText],
   templateUrl: './alarm-row.html',
   styleUrl: './alarm-row.scss',
 })

@@ -175,6 +175,38 @@ paths:
                       properties:
                         time: {type: string, format: date-time}
                         value: {type: number}
+  /api/v1/targets/{target}/links:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listLinks
+      x-right: known
+      tags: [telemetry]
+      summary: List the links to the logs of a node and of the objects above it
+      parameters:
+        - {name: path, in: query, description: The node. The default is the whole target., schema: {type: string}}
+        - {name: to, in: query, description: 'The end of the time range, in the years 1970 to 9999. The default is now.', schema: {type: string, format: date-time}}
+        - {name: minutes, in: query, description: The length of the time range., schema: {type: integer, minimum: 1, maximum: 10080, default: 60}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The links whose values you may read, those of the nearest object first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogLinks'}
+  /api/v1/transactions/{index}/links:
+    parameters: *index
+    get:
+      operationId: listTransactionLinks
+      x-right: known
+      tags: [transactions]
+      summary: List the links to the logs of the objects that a transaction changed
+      responses:
+        <<: *read-one
+        '200':
+          description: The links whose values you may read. They cover 15 minutes before and after the commit.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogLinks'}
   /api/v1/dials/{name}/preview:
     parameters: [{name: name, in: path, required: true, description: Name of the dial., schema: {type: string}}]
     post:
@@ -209,3 +241,23 @@ paths:
                       properties:
                         labels: {type: string}
                         value: {type: number}
+
+components:
+  schemas:
+    LogLinks:
+      type: object
+      required: [links, more]
+      properties:
+        more: {type: boolean, description: Whether links beyond the first 100 are left out.}
+        links:
+          type: array
+          items:
+            title: LogLink
+            type: object
+            required: [title, target, path]
+            properties:
+              title: {type: string}
+              target: {type: string}
+              path: {type: string, description: The object.}
+              url: {type: string}
+              error: {type: string, description: Why the link has no URL.}

@@ -28,7 +28,7 @@ import java.util.List;
 /** Measurements with their age, and their past: {@code /api/v1/targets/{target}/dials}. */
 record DialResource(ReadService reads, Dials dials) {
     private static final int LISTED_MAX = 10_000;
-    private static final int MINUTES_MAX = 7 * 24 * 60;
+    static final int MINUTES_MAX = 7 * 24 * 60;
 
     DialsDto list(Call<?> call) {
         Query query = call.query();

@@ -14,6 +14,7 @@ import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.CommitObserver;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import dev.trimtab.feature.telemetry.dial.SiteAccess;
+import dev.trimtab.feature.telemetry.link.Links;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.instruments.metrics.Samples;
@@ -22,7 +23,7 @@ import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.List;
 
-/** Dials, timelines, and the metrics of one set of services. */
+/** Dials, links to logs, timelines, and the metrics of one set of services. */
 public final class TelemetryFeature implements Feature {
     private final Kernel kernel;
     private final Instruments instruments;
@@ -33,6 +34,7 @@ public final class TelemetryFeature implements Feature {
     private final Supervisor supervisor;
     private final Workflows workflows;
     private final Dials dials;
+    private final Links links;
 
     public TelemetryFeature(
             Kernel kernel,
@@ -55,6 +57,7 @@ public final class TelemetryFeature implements Feature {
         this.workflows = workflows;
         dials = new Dials(kernel.targets(), prometheus, sites, kernel.clock());
 
+        links = new Links(kernel.targets());
         instruments.metrics().leads(true);
     }
 
@@ -70,7 +73,7 @@ public final class TelemetryFeature implements Feature {
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(dials.check(kernel.models()));
+        return List.of(dials.check(kernel.models()), links.check(kernel.models()));
     }
 
     @Override
@@ -100,6 +103,9 @@ public final class TelemetryFeature implements Feature {
         routes.answer(TelemetryApi.LIST_DIALS, resource::list);
         routes.answer(TelemetryApi.GET_DIAL_HISTORY, resource::history);
         routes.answer(TelemetryApi.PREVIEW_DIAL, new DialPreviewResource(kernel, changeSets, dials)::post);
+        var linkResource = new LinkResource(kernel, history, links);
+        routes.answer(TelemetryApi.LIST_LINKS, linkResource::ofNode);
+        routes.answer(TelemetryApi.LIST_TRANSACTION_LINKS, linkResource::ofTransaction);
     }
 
     @Override
