@@ -134,7 +134,13 @@ it('shows on the first page what is not measured, counts a shared user plane onc
 
 /** With a dial for the slices' uplink. */
 async function linksToLogs(page) {
-  const link = (name, path, leaf) => ({ name, model: 'aether', path, server: 'https://logs.example', page: `/?of={${leaf}}&from={from}&to={to}` });
+  const link = (name, path, leaf) => ({
+    name,
+    model: 'aether',
+    path,
+    server: 'https://logs.example',
+    page: `/?of={${leaf}}&from={from}&to={to}`,
+  });
   const links = [link('slice', '/site/slice', '/site/slice/slice-id'), link('site', '/site', '/site/site-id')];
   const rule = { model: 'aether', path: '/site/slice/measured/uplink', above: 1 };
   const RULE = '/api/v1/targets/system/data?path=/system/alarms/rule[name=busy]';
@@ -161,7 +167,6 @@ async function linksToLogs(page) {
 
   await page.goto(`${portal.url}/portal/targets/works?path=/site[site-id=berlin]`);
   assert.equal((await range(anchor('Logs: Site berlin'))).of, 'berlin');
-  await look(portal, page, 'links of a site');
 
   const { transaction } = await portal.request('PUT', `${DATA}?path=${SLICE}/description`, 'Cameras');
   const { time } = await portal.request('GET', `/api/v1/transactions/${transaction}`);

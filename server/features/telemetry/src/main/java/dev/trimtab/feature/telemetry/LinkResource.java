@@ -1,33 +1,21 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.contract.telemetry.LogLinkDto;
-
-import dev.trimtab.engine.tree.Edit;
-
-import dev.trimtab.api.rest.transaction.TransactionResource;
-
-import dev.trimtab.core.log.history.Transaction;
-
-import dev.trimtab.api.rest.http.Json;
-
-import dev.trimtab.model.Path;
-
-import dev.trimtab.core.authz.Action;
-
-import dev.trimtab.core.read.VisibleTarget;
-
-import dev.trimtab.contract.telemetry.LogLinksDto;
-
-import dev.trimtab.api.rest.call.Call;
-
-import dev.trimtab.core.log.history.History;
-
-import dev.trimtab.core.Kernel;
-
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.transaction.TransactionResource;
+import dev.trimtab.contract.telemetry.LogLinkDto;
+import dev.trimtab.contract.telemetry.LogLinksDto;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.telemetry.link.Links;
+import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -53,7 +41,8 @@ record LinkResource(Kernel kernel, History history, Links links) {
     }
 
     LogLinksDto ofTransaction(Call<?> call) {
-        Transaction seen = history.require(call.principal(), TransactionResource.index(call)).transaction();
+        Transaction seen = history.require(call.principal(), TransactionResource.index(call))
+                .transaction();
         Instant time = seen.time().truncatedTo(ChronoUnit.SECONDS);
         var range = new Links.Range(time.minus(AROUND_COMMIT), time.plus(AROUND_COMMIT));
         return dto(seen.targets().entrySet().stream().flatMap(change -> {
@@ -65,10 +54,12 @@ record LinkResource(Kernel kernel, History history, Links links) {
 
     private static LogLinksDto dto(Stream<Links.Found> all) {
         List<LogLinkDto> found = all.limit(LISTED_MAX + 1)
-                .map(one -> new LogLinkDto(one.title(), one.target().value(), one.object().toString())
+                .map(one -> new LogLinkDto(
+                                one.title(), one.target().value(), one.object().toString())
                         .withUrl(nullIfEmpty(one.url()))
                         .withError(nullIfEmpty(one.error())))
                 .toList();
-        return new LogLinksDto(found.size() > LISTED_MAX, found.stream().limit(LISTED_MAX).toList());
+        return new LogLinksDto(
+                found.size() > LISTED_MAX, found.stream().limit(LISTED_MAX).toList());
     }
 }

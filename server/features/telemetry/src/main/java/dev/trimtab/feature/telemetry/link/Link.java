@@ -1,16 +1,11 @@
 package dev.trimtab.feature.telemetry.link;
 
-import dev.trimtab.core.feed.Setting;
-
-import dev.trimtab.model.Path;
-
-import dev.trimtab.engine.schema.SchemaNode;
-
-import dev.trimtab.engine.schema.LoadedModel;
-
-import dev.trimtab.model.TargetId;
-
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Setting;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,37 +1,25 @@
 package dev.trimtab.feature.telemetry.link;
 
-import dev.trimtab.engine.validation.ServedModel;
-
-import dev.trimtab.engine.schema.LoadedModel;
-
-import dev.trimtab.model.PathElement;
-
-import dev.trimtab.model.Violation;
-
-import dev.trimtab.core.admission.Verdict;
-
-import dev.trimtab.core.admission.Write;
-
-import dev.trimtab.core.admission.RulePaths;
-
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-
-import dev.trimtab.core.authz.Check;
-
-import dev.trimtab.model.Path;
-
-import dev.trimtab.core.target.Models;
-
-import dev.trimtab.core.feed.SystemSection;
-
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.RulePaths;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Refuses a new or changed link whose template is unsafe, or that fits no version of its model. */
 record LinkCheck(SystemSection<Link.Section> section, Models models) implements AdmissionCheck {
@@ -89,8 +77,12 @@ record LinkCheck(SystemSection<Link.Section> section, Models models) implements 
                 .map(leaf -> leaf + " is no leaf of the list entries at and above " + link.path() + ", or is secret");
         Stream<String> sites = link.sites().stream()
                 .filter(site -> !site.path().overlaps(link.path().path())
-                        || site.path().path().elements().size() > link.path().path().elements().size()
-                        || write.model(site.target()).flatMap(model -> link.node(model).flatMap(_ -> site.path().node(model))).isEmpty())
+                        || site.path().path().elements().size()
+                                > link.path().path().elements().size()
+                        || write.model(site.target())
+                                .flatMap(model -> link.node(model)
+                                        .flatMap(_ -> site.path().node(model)))
+                                .isEmpty())
                 .map(site -> "the site " + site.path() + " of target " + site.target() + " cannot contain "
                         + link.path() + " of model " + link.model());
         return Stream.concat(leaves, sites).findFirst();

@@ -34,13 +34,16 @@ record LinkTemplate(String page, String query) {
     private static final PercentEscaper LITERAL = new PercentEscaper("-._~:/?#@!$&'()*+,;=%", false);
 
     Optional<String> problem() {
-        if (!page.startsWith("/") || Pattern.compile("%(?!\\p{XDigit}{2})").matcher(page).find()) {
+        if (!page.startsWith("/")
+                || Pattern.compile("%(?!\\p{XDigit}{2})").matcher(page).find()) {
             return Optional.of("the page must begin with a slash, and have %25 for a percent sign");
         }
         if (page.contains("{query}") == query.isEmpty()) {
             return Optional.of("a link needs both a query and {query} in its page, or neither");
         }
-        return Stream.concat(placeholders(page).map(this::problemInPage), placeholders(query).map(this::problemInQuery))
+        return Stream.concat(
+                        placeholders(page).map(this::problemInPage),
+                        placeholders(query).map(this::problemInQuery))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -50,7 +53,8 @@ record LinkTemplate(String page, String query) {
         boolean isParameter = page.substring(0, at.start()).matches("(?s).*[?&][\\w.-]+=")
                 && page.substring(at.end()).matches("(?s)|[&#].*");
         if (page.lastIndexOf('?', at.start()) < 0) {
-            return Optional.of(at.group() + " must come after the page's question mark, where it cannot change the path");
+            return Optional.of(
+                    at.group() + " must come after the page's question mark, where it cannot change the path");
         } else if (name.equals("query")) {
             return unless(
                     isParameter || isIn('"', at) || isIn('\'', at),
@@ -65,11 +69,12 @@ record LinkTemplate(String page, String query) {
 
     private Optional<String> problemInQuery(MatchResult at) {
         if (!VALUE.matcher(at.group(1)).matches()) {
-            return Optional.of(at.group() + " is unknown; a query can have {target} and leaves such as {/site/site-id}");
+            return Optional.of(
+                    at.group() + " is unknown; a query can have {target} and leaves such as {/site/site-id}");
         }
-        String before = STRING.matcher(query.substring(0, at.start())).replaceAll("x");
+        String before = query.substring(0, at.start());
         return unless(
-                !before.matches("(?s).*([\"'`].*|~\\s*)"),
+                !endsInQuotes(before) && !before.strip().endsWith("~"),
                 at.group() + " becomes a quoted string, so it cannot be inside quotes or be a regular expression");
     }
 
@@ -78,7 +83,12 @@ record LinkTemplate(String page, String query) {
     }
 
     private boolean isIn(char quote, MatchResult at) {
-        return page.startsWith(quote + at.group() + quote, at.start() - 1);
+        return page.startsWith(quote + at.group() + quote, at.start() - 1)
+                && !endsInQuotes(page.substring(0, at.start() - 1));
+    }
+
+    private static boolean endsInQuotes(String text) {
+        return STRING.matcher(text).replaceAll("").matches("(?s).*[\"'`].*");
     }
 
     private static Stream<MatchResult> placeholders(String text) {
@@ -100,7 +110,9 @@ record LinkTemplate(String page, String query) {
         all.put("from-ms", Long.toString(from.toEpochMilli()));
         all.put("to-ms", Long.toString(to.toEpochMilli()));
         all.put("seconds", Long.toString(Duration.between(from, to).toSeconds()));
-        all.put("query", PLACEHOLDER.matcher(query).replaceAll(at -> Matcher.quoteReplacement(quoted(value(values, at)))));
+        all.put(
+                "query",
+                PLACEHOLDER.matcher(query).replaceAll(at -> Matcher.quoteReplacement(quoted(value(values, at)))));
         return LITERAL.escape(PLACEHOLDER.matcher(page).replaceAll(at -> encoded(value(all, at), at)));
     }
 

@@ -1,29 +1,18 @@
 package dev.trimtab.feature.telemetry.link;
 
-import dev.trimtab.core.read.LeafValues;
-
-import dev.trimtab.engine.schema.Content;
-
-import dev.trimtab.model.PathElement;
-
-import dev.trimtab.engine.schema.SchemaNode;
-
-import dev.trimtab.core.read.VisibleTarget;
-
-import dev.trimtab.core.admission.AdmissionCheck;
-
-import dev.trimtab.core.target.Models;
-
-import dev.trimtab.core.feed.SystemSection;
-
-import dev.trimtab.core.feed.Targets;
-
-import dev.trimtab.model.Path;
-
-import dev.trimtab.model.TargetId;
-
 import com.google.common.base.CharMatcher;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.read.LeafValues;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,25 +79,31 @@ public final class Links {
             return Stream.of(pattern);
         }
         return withInner
-                ? target.find(new Path(elements), Content.CONFIG, false).stream().map(match -> match.instance().path())
+                ? target.find(new Path(elements), Content.CONFIG, false).stream()
+                        .map(match -> match.instance().path())
                 : Stream.empty();
     }
 
     /** Empty if the object has no log server, or if a value is absent or hidden. */
     private static Optional<Found> found(Link link, VisibleTarget target, Path object, Range range) {
         TargetId id = target.view().snapshot().target();
-        if (!link.leaves().allMatch(leaf -> link.canUse(leaf, target.model()) && target.visibility().visible(leaf.beside(object).path()))) {
+        if (!link.leaves()
+                .allMatch(leaf -> link.canUse(leaf, target.model())
+                        && target.visibility().visible(leaf.beside(object).path()))) {
             return Optional.empty();
         }
         Map<String, String> values = new HashMap<>(Map.of("target", id.value()));
-        link.leaves().forEach(leaf -> value(leaf.beside(object), target).ifPresent(text -> values.put(leaf.toString(), text)));
+        link.leaves()
+                .forEach(leaf ->
+                        value(leaf.beside(object), target).ifPresent(text -> values.put(leaf.toString(), text)));
         String server = Optional.ofNullable(link.serverFrom())
                 .map(leaf -> values.get(leaf.toString()))
                 .orElseGet(() -> link.server(id, object));
         if (server.isEmpty() || !link.template().leaves().allMatch(leaf -> values.containsKey(leaf.toString()))) {
             return Optional.empty();
         }
-        String url = CharMatcher.is('/').trimTrailingFrom(server) + link.template().fill(values, range.from(), range.to());
+        String url =
+                CharMatcher.is('/').trimTrailingFrom(server) + link.template().fill(values, range.from(), range.to());
         String error = "";
         if (url.length() > URL_CHARS_MAX) {
             error = "its URL would have more than " + URL_CHARS_MAX + " characters";
@@ -122,7 +117,9 @@ public final class Links {
     private static Optional<String> value(RulePattern leaf, VisibleTarget target) {
         return Optional.of(leaf.path().parent().elements())
                 .filter(above -> !above.isEmpty())
-                .map(above -> above.getLast().keys().get(leaf.path().elements().getLast().name()))
+                .map(above -> above.getLast()
+                        .keys()
+                        .get(leaf.path().elements().getLast().name()))
                 .or(() -> LeafValues.of(leaf, target).stream().findFirst().map(LeafValues.Found::text));
     }
 }
