@@ -72,7 +72,7 @@ async function offers(me: { features?: string[]; refusedSettings?: string[] }): 
       ...found.map(page => `search ${page.query?.path ?? page.link}`),
       ...extensionRoutes.filter((_, index) => matches[index]).map(route => `route ${route.path}`),
       ...extensions.flatMap(({ targetViews = [], importers = [] }) => [...targetViews, ...importers].map(view => `view ${view.name}`)),
-      ...(['start', 'figure', 'node-values', 'field', 'transaction', 'commit'] as const).flatMap(slot =>
+      ...(['start', 'figure', 'node-values', 'field', 'alarm', 'transaction', 'commit'] as const).flatMap(slot =>
         cardsOf(extensions, slot, '/system/telemetry/dial/query').map(() => `card ${slot}`),
       ),
       ...attention.waiting.value()!.items.map(item => `waiting ${item.link.join('/')}`),
@@ -134,6 +134,8 @@ const OWN: Record<string, string[]> = {
     'card figure',
     'card node-values',
     'card field',
+    'card alarm',
+    'card transaction',
     'card transaction',
   ],
 };
