@@ -64,6 +64,7 @@ nav:
           - how-to/share-a-device.md
           - how-to/operate-many-devices.md
           - how-to/install-machines.md
+          - how-to/install-a-cluster.md
           - how-to/deploy-helm-charts.md
       - Run a 5G network:
           - how-to/connect-sd-core.md

@@ -76,7 +76,7 @@ stage() {
     mkdir "$staged"/{workflow,examples}
     cp -R "$home"/{README.md,CHANGELOG.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/workflow/library" "$staged/workflow"
-    cp -R "$home"/examples/{services,simulated-core} "$staged/examples"
+    cp -R "$home"/examples/{cluster,services,simulated-core} "$staged/examples"
     stage_clients
     "$home/distribution/manual/build.sh" "$staged/app/manual" ||
         printf 'trimtab: the portal will have no link to the manual; its pages are in docs/\n' >&2
@@ -117,7 +117,7 @@ check_prefix() {
 install_into() {
     local folder=$1/lib/trimtab work entry
     stage
-    for entry in "$folder"/* "$folder"/.[!.]* "$folder"/examples/{,services/,simulated-core/}*; do
+    for entry in "$folder"/* "$folder"/.[!.]* "$folder"/examples/{,cluster/,services/,simulated-core/}*; do
         [ ! -e "$entry" ] || [ -e "$staged/${entry#"$folder"/}" ] ||
             fail "$entry is not part of Trimtab and would be deleted with the earlier installation; move it away"
     done

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Packages the checkout, and runs scenarios on a real Kubernetes node, each on a new one. See ADR 149.
 #
-#   test/kubernetes/check.sh [grow] [faults] [upgrade] [releases] [slice]
+#   test/kubernetes/check.sh [grow] [faults] [upgrade] [releases] [slice] [provisioning]
 #
 # TRIMTAB_EARLIER  an installation of the release that "upgrade" starts from; default: the newest release, built from its commit
 set -euo pipefail
@@ -30,11 +30,12 @@ print(blob(json.load(open(blob(json.load(open(sys.argv[1] + "/index.json"))["man
     rm -rf "${earlier:?}"/{source,image,system,layers,bin,lib}
 }
 
-"$here/node.sh" true # before minutes of packaging, since the system may refuse it
-"$home/trimtab" package
+"$here/node.sh" --later true # before minutes of packaging, since the system may refuse it
+if [ "$*" = provisioning ]; then "$home/trimtab" build; else "$home/trimtab" package; fi
 for scenario in "$@"; do
     case $scenario in
         grow | faults) "$here/node.sh" "$here/chart.sh" "$scenario" ;;
+        provisioning) "$here/node.sh" --later env "JAVA_HOME=${JAVA_HOME:-}" "TOFU=$(readlink -f "${TRIMTAB_TOOLS:-$home/.tools}/bin/tofu")" "$here/provisioning.sh" ;;
         upgrade)
             make_earlier_image
             "$here/node.sh" "$here/chart.sh" upgrade "$earlier/image.tar" "$earlier/chart"

@@ -77,10 +77,13 @@ make_network() {
     ip address add "$NODE_ADDRESS/24" dev node0
     ip link set node0 up
     ip link set node1 up
-    ip route add "$services" dev node0
-    ip route add blackhole "$pods" # as in most clusters, the address of a pod that is gone answers nothing
     must tee /proc/sys/net/ipv4/ip_forward <<<1 >/dev/null
     must iptables -t nat -L -n >/dev/null
+}
+
+route_pods() {
+    ip route add "$services" dev node0
+    ip route add blackhole "$pods" # as in most clusters, the address of a pod that is gone answers nothing
     cat >cni/10-pods.conflist <<EOF
 {"cniVersion": "1.0.0", "name": "pods", "plugins": [{"type": "ptp",
   "ipam": {"type": "host-local", "subnet": "$pods", "routes": [{"dst": "$services"}, {"dst": "$NODE_ADDRESS/32"}]}}]}
@@ -186,6 +189,14 @@ make_volumes() {
     } | sed '1i ---' | kubectl create -f - >/dev/null
 }
 
+start_kubernetes() {
+    route_pods
+    start_control_plane
+    start_node
+    make_volumes
+    echo "the node is ready after $SECONDS s"
+}
+
 mkdir "$work"/{bin,home,tmp,files,cni,registry}
 mount_cgroups
 seal_sysctls
@@ -193,9 +204,13 @@ seal_folders
 wrap_programs
 make_network
 start_registry
-start_control_plane
-start_node
-make_volumes
-echo "the node is ready after $SECONDS s"
+if [ "$1" = --later ]; then
+    shift
+    export NODE_START=$work/start
+    mkfifo "$NODE_START"
+    { read -r pods services <"$NODE_START"; start_kubernetes; } &
+else
+    start_kubernetes
+fi
 cd "$TMPDIR"
 "$@"

@@ -40,7 +40,6 @@ value:
 EOF
 }
 
-field() { python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"; }
 rollout() { api "/api/v1/rollouts/$(<"$1.id")$2" "${@:3}"; }
 status() { rollout "$1" '' | field status; }
 

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Starts a Kubernetes node whose pods really run, runs a command beside it, and removes the node. See ADR 149.
 #
-#   test/kubernetes/node.sh COMMAND...
+#   test/kubernetes/node.sh [--later] COMMAND...
 #
+# With --later, Kubernetes starts when the command writes the ranges of pods and services, as one line, to the file NODE_START.
 # The command finds kubectl, helm and crane on its PATH, an administrator in KUBECONFIG, a registry at NODE_ADDRESS:5000 that the node
 # knows as localhost:5000, and a folder to write to in TMPDIR. `test/tools/install.sh kubernetes-node` installs the programs.
 #
@@ -52,7 +53,7 @@ remove_node() {
     rm -rf --one-file-system "$work"
 }
 
-[ $# -gt 0 ] || { echo 'usage: node.sh COMMAND...' >&2; exit 2; }
+[ $# -gt 0 ] || { echo 'usage: node.sh [--later] COMMAND...' >&2; exit 2; }
 [ "$(id -u)" = 0 ] || refused 'a Kubernetes node needs root'
 [ -x "$tools/bin/containerd" ] || refused 'containerd is not installed'
 # With version 2, the controllers of a child have to be enabled in its parent, which is a setting of the host.

@@ -66,6 +66,7 @@ release() {
     helm "$1" trimtab "$2" --namespace "$namespace" --set image.repository=localhost:5000/trimtab --wait --wait-for-jobs --timeout 10m "${@:3}" >/dev/null
 }
 
+field() { python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"; }
 url() { echo "https://trimtab.$namespace.svc.cluster.local"; }
 token() { python3 -c 'import json, sys; print(json.load(sys.stdin)["token"])' <"$TRIMTAB_SESSION"; }
 

@@ -159,7 +159,7 @@ called 1 '^test/tools/install.sh .*keycloak'
 expect 0 ' 0 failed' ./trimtab test --thorough portal install clone removal
 called 1 '^test/install/without-loops.sh'
 [ -z "$(comm -23 <(grep -vE 'install.sh|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
-expect 0 ' 0 failed, 3 skipped' CI=1 ./trimtab test --thorough pods pods-upgrade
+expect 0 ' 0 failed, 4 skipped' CI=1 ./trimtab test --thorough pods pods-upgrade pods-provisioning
 printed 'kubernetes-chart: no cgroups'
 expect 1 ' 1 failed' CI=1 NODE_SAYS=broken ./trimtab test kubernetes-upgrade
 expect 1 ' 1 failed' ./trimtab test --thorough engine

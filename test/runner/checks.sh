@@ -51,6 +51,7 @@ define_check packages 'the image, the Debian package and the SBOM that "archive"
 define_check kubernetes-chart 'the image and the chart on a real Kubernetes node' .tools/bin/containerd 'test/kubernetes/check.sh grow faults'
 define_check kubernetes-upgrade 'the upgrade from the newest release there' .tools/bin/containerd 'test/kubernetes/check.sh upgrade'
 define_check kubernetes-lifecycle "rollouts, and a slice's own core, there" .tools/bin/containerd 'test/kubernetes/check.sh releases slice'
+define_check kubernetes-provisioning 'from an inventory to a release there, with OpenTofu' .tools/bin/containerd 'test/kubernetes/check.sh provisioning'
 define_check clone 'the installation from a fresh clone' git 'test/install/check.sh --clone'
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
 define_check conformance-table 'docs/reference/conformance.md is what the last whole run gave' python3 check_conformance_table

@@ -25,6 +25,7 @@ define_part portal 'the portal in a browser, with Keycloak, and the linters' key
 define_part install 'the manual, the demos, the packages and the example adapter'
 define_part pods 'the chart, rollouts and slices on a real Kubernetes node' kubernetes-node
 define_part pods-upgrade 'the upgrade from the newest release on that node' kubernetes-node
+define_part pods-provisioning 'from an inventory to a release on that node, with OpenTofu' kubernetes-node
 define_part clone 'the installation from a fresh clone'
 define_part removal 'the build and the start without a feature'
 for seed in {1..10}; do
@@ -64,6 +65,7 @@ run_part() {
         install) enqueue check_packages; enqueue_checks demo ansible-sanity "${product_checks[@]}" ;;
         pods) enqueue check_pods ;;
         pods-upgrade) enqueue_checks kubernetes-upgrade ;;
+        pods-provisioning) enqueue_checks kubernetes-provisioning ;;
         clone) enqueue_checks clone ;;
         removal) enqueue_checks without-loops ;;
     esac

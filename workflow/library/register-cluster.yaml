@@ -25,36 +25,50 @@ value:
               data: .before != null and .after != null and (.before["label"] != .after["label"] or .before["api-server"] != .after["api-server"])
     input:
       from: >-
-        {target, former: [(.before["label"] // [])[].name]}
+        {target, isCalled, former: [(.before["label"] // [])[].name]}
         + (.path | capture("site\\[name=(?<site>[^\\]]+)\\]/cluster\\[name=(?<cluster>[^\\]]+)\\]"))
         | . + {there: ("/" + entry("cluster"; {name: .cluster}))}
     do:
-      - register:
+      - registerOrReport:
           try:
-            - readRegistered:
-                call: trimtab.get
-                with: {target: '${ $settings.lifecycle }', path: '${ .there }'}
-                output: {as: '$input + {registered: .value, revision}'}
-            - readProvisioned:
-                call: trimtab.get
-                with: {target: '${ .target }', path: '${ "/" + entry("site"; {name: .site}) + .there }', content: all}
-                output: {as: '$input + {provisioned: (.value // {} | {labels: (.["label"] // []), server: .["api-server"], reachable: .state.reachable})}'}
-            - write: # a cluster of this name that somebody has added by hand stays as it is
-                if: >-
-                  if .registered == null then .provisioned.reachable == true
-                  else .registered.provisioned == {target, site, cluster} and .provisioned.server != null end
-                call: trimtab.set
-                with:
-                  comment: '${ "Cluster " + .cluster + " of site " + .site }'
-                  expected: '${ {($settings.lifecycle): .revision} }'
-                  operations: >-
-                    ${ .there as $there | $settings.lifecycle as $lifecycle
-                    | [(.former - [.provisioned.labels[].name])[] | {target: $lifecycle, delete: ($there + "/" + entry("label"; {name: .}))}]
-                    + [{target: $lifecycle, update: $there, value: ({"label": .provisioned.labels, provisioned: {target, site, cluster}}
-                        + (if .registered.method == "fleet" then {} else
-                            .provisioned.server | {"api-server": .url, credentials} | with_entries(select(.value != null)) end))}] }
-                output: {as: '$input + {transaction}'}
-          catch: # somebody else has changed lifecycle meanwhile
-            errors: {with: {type: 'https://serverlessworkflow.io/spec/1.0.0/errors/runtime', status: 409}}
-            retry: {jitter: {from: PT0.05S, to: PT0.5S}, backoff: {exponential: {}}, limit: {attempt: {count: 12}}}
-    output: {as: '{site, cluster, transaction}'}
+            - register:
+                try:
+                  - readRegistered:
+                      call: trimtab.get
+                      with: {target: '${ $settings.lifecycle }', path: '${ .there }'}
+                      output: {as: '$input + {registered: .value, revision}'}
+                  - readProvisioned:
+                      call: trimtab.get
+                      with: {target: '${ .target }', path: '${ "/" + entry("site"; {name: .site}) + .there }', content: all}
+                      output: {as: '$input + {provisioned: (.value // {} | {labels: (.["label"] // []), server: .["api-server"], reachable: .state.reachable})}'}
+                  - write: # a cluster of this name that somebody has added by hand stays as it is
+                      if: >-
+                        if .registered == null then .provisioned.reachable == true
+                        else .registered.provisioned == {target, site, cluster} and .provisioned.server != null end
+                      call: trimtab.set
+                      with:
+                        comment: '${ "Cluster " + .cluster + " of site " + .site }'
+                        expected: '${ {($settings.lifecycle): .revision} }'
+                        operations: >-
+                          ${ .there as $there | $settings.lifecycle as $lifecycle
+                          | [(.former - [.provisioned.labels[].name])[] | {target: $lifecycle, delete: ($there + "/" + entry("label"; {name: .}))}]
+                          + [{target: $lifecycle, update: $there, value: ({"label": .provisioned.labels, provisioned: {target, site, cluster}}
+                              + (if .registered.method == "fleet" then {} else
+                                  .provisioned.server | {"api-server": .url, credentials} | with_entries(select(.value != null)) end))}] }
+                      output: {as: '$input + {transaction}'}
+                  - checkWritten:
+                      if: .isCalled and (has("transaction") | not)
+                      raise:
+                        error:
+                          type: https://trimtab.dev/problems/not-registered
+                          status: 424
+                          detail: '${ if .provisioned.reachable then $settings.lifecycle + " has another cluster of this name" else "it no longer answers" end }'
+                catch: # somebody else has changed lifecycle meanwhile
+                  errors: {with: {type: 'https://serverlessworkflow.io/spec/1.0.0/errors/runtime', status: 409}}
+                  retry: {jitter: {from: PT0.05S, to: PT0.5S}, backoff: {exponential: {}}, limit: {attempt: {count: 12}}}
+          catch: # install-cluster fails in place of this instance, so that it can be retried there
+            when: $workflow.input.isCalled == true
+            do:
+              - report:
+                  set: {problem: '${ $error.detail // $error.title }'}
+    output: {as: 'if .problem then {problem} else {site, cluster, transaction} end'}

@@ -125,11 +125,24 @@ final class JenkinsBuild implements StepFunction {
                 parameters.put(given.getKey(), given.getValue().asText());
             }
             if (declared.contains(RUN)) {
-                parameters.put(RUN, call.key());
+                parameters.put(RUN, call.arguments().has("run") ? call.text("run") : call.key());
+                earlierBuild().ifPresent(number -> memo.put("build", number));
             }
             memo.put("hasParameters", !declared.isEmpty())
                     .put("firstBuild", job.path("nextBuildNumber").asLong());
             return new Wait(memo, "Jenkins to accept the job " + name, Duration.ZERO);
+        }
+
+        /** The newest build of an earlier attempt with the argument {@code run}, unless it has failed. It outlives a step that times out. */
+        private Optional<Long> earlierBuild() throws ProblemException {
+            if (!call.arguments().has("run")) {
+                return Optional.empty();
+            }
+            return builds().filter(build -> build.findValuesAsText("name").contains(RUN) && hasParameters(build))
+                    .findFirst()
+                    .filter(build ->
+                            isRunning(build) || build.path("result").asText().equals("SUCCESS"))
+                    .map(build -> build.path("number").asLong());
         }
 
         /** The queue is read first: an item that leaves it meanwhile is among the builds. */
@@ -214,9 +227,9 @@ final class JenkinsBuild implements StepFunction {
                                     .asText()));
         }
 
-        /** The builds since the trigger was prepared. */
+        /** The builds since the trigger was prepared, the newest first; before that, the last 50. */
         private Stream<JsonNode> builds() throws ProblemException {
-            return get(path, "builds[number,queueId," + PARAMETERS + "]{0,50}")
+            return get(path, "builds[number,queueId,building,inProgress,result," + PARAMETERS + "]{0,50}")
                     .path("builds")
                     .valueStream()
                     .filter(build -> build.path("number").asLong()
@@ -279,9 +292,7 @@ final class JenkinsBuild implements StepFunction {
             long number = memo.path("build").asLong();
             String address = url + path + "/" + number + "/";
             JsonNode build = get(path + "/" + number, "building,inProgress,result");
-            if (build.path("building").asBoolean()
-                    || build.path("inProgress").asBoolean()
-                    || !build.hasNonNull("result")) {
+            if (isRunning(build)) {
                 return await("the Jenkins build " + address);
             }
             String result = build.path("result").asText();
@@ -335,6 +346,10 @@ final class JenkinsBuild implements StepFunction {
             };
             return problem(answer.status(), "Jenkins answers " + answer.status() + " for " + url + resource + hint);
         }
+    }
+
+    private static boolean isRunning(JsonNode build) {
+        return build.path("building").asBoolean() || build.path("inProgress").asBoolean() || !build.hasNonNull("result");
     }
 
     private static ProblemException problem(int status, String detail) {

@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# The CI job of the workflow install-cluster. It installs the nodes that are missing, and stores the cluster's login in Trimtab.
+#
+#   SITE=berlin CLUSTER=berlin-production job.sh REPOSITORY STATE [OPTION...]
+#
+# REPOSITORY is the Config Repo. STATE is a folder that outlives the build. The options, such as --server, are for the command trimtab.
+# BRANCH and FOLDER are the options of the adapter config-repo, if it has them.
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+fail() { echo "job.sh: $1" >&2 && exit 1; }
+
+[ $# -ge 2 ] || fail 'usage: job.sh REPOSITORY STATE [OPTION...]'
+for name in "${SITE:-}" "${CLUSTER:-}"; do
+    [[ $name =~ ^[a-z0-9][a-z0-9-]{0,62}$ ]] || fail "SITE and CLUSTER must be names, but one is '$name'"
+done
+state=$(cd "$2" && pwd)/$CLUSTER.tfstate
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+git clone --quiet --depth 1 --branch "${BRANCH:-main}" -- "$1" "$work/repository"
+module=$work/repository/${FOLDER:-.}/sites/$SITE/terraform/$CLUSTER
+[ -d "$module" ] || fail "the Config Repo has no variables for $CLUSTER of $SITE; is its installer rancher?"
+cp "$here/main.tf" "$module/rke2.tf"
+cp "$here/node.sh" "$module"
+tofu() { command tofu "-chdir=$module" "$@"; }
+export TF_INPUT=0 TF_IN_AUTOMATION=1 TF_CLI_ARGS=-no-color
+
+tofu init "-backend-config=path=$state"
+tofu plan -lock-timeout=1h -out=plan
+# A node whose installation has failed is "tainted", and may be tried again.
+changed=$(tofu show -json plan | python3 -c 'import json, sys
+print(*(one["address"] for one in json.load(sys.stdin)["resource_changes"]
+        if "delete" in one["change"]["actions"] and one.get("action_reason") != "replace_because_tainted"))')
+[ -z "$changed" ] || fail "this job only adds nodes, but the plan changes or removes $changed"
+tofu apply -parallelism=1 plan # etcd takes one new member at a time
+
+LOGIN=$(tofu output -raw login) KEY=$(tofu output -raw key) "$here/node.sh" credentials "$work"
+trimtab credentials set "${@:3}" "$CLUSTER" "$work/ca.crt" "$work/token"

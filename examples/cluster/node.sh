@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Works on the node LOGIN, with SSH and the key file KEY. No secret passes through OpenTofu or a command line.
+#
+#   node.sh install             installs what main.tf says in TYPE, VERSION and CONFIG; the node joins the server FIRST, if that is set
+#   node.sh credentials FOLDER  writes the files ca.crt and token of a service account for Trimtab
+set -euo pipefail
+
+# as_root LOGIN: runs the script on standard input.
+as_root() { ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new ${KEY:+-i "$KEY"} -- "$1" sudo bash -euo pipefail; }
+
+case $1 in
+    install)
+        if [ -n "${FIRST:-}" ]; then
+            CONFIG+="token: $(as_root "$FIRST" <<<'cat /var/lib/rancher/rke2/server/node-token')"
+        fi
+        { printf 'type=%q version=%q config=%q\n' "$TYPE" "$VERSION" "$CONFIG" && cat; } <<'SCRIPT' | as_root "$LOGIN"
+file=/etc/rancher/rke2/config.yaml
+if systemctl is-active --quiet rke2-server rke2-agent; then
+    [ "$(cat $file)" = "$(echo "$config")" ] || { echo 'RKE2 runs here already, with another configuration' >&2; exit 1; }
+    exit 0
+fi
+mkdir -p "${file%/*}"
+(umask 077 && echo "$config" >$file)
+curl -fsSL https://get.rke2.io | INSTALL_RKE2_TYPE=$type INSTALL_RKE2_VERSION=$version sh -
+systemctl enable "rke2-$type"
+systemctl restart "rke2-$type"
+SCRIPT
+        ;;
+    credentials)
+        as_root "$LOGIN" >"$2/files" <<'SCRIPT'
+k() { /var/lib/rancher/rke2/bin/kubectl --kubeconfig /etc/rancher/rke2/rke2.yaml --namespace kube-system "$@"; }
+k apply -f - >&2 <<'OBJECTS'
+---
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: trimtab}}
+---
+{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: trimtab, annotations: {kubernetes.io/service-account.name: trimtab}}}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: trimtab},
+ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: trimtab, namespace: kube-system}]}
+OBJECTS
+k wait secret/trimtab --for 'jsonpath={.data.token}' --timeout 5m >&2
+k get secret/trimtab --output 'jsonpath={.data.ca\.crt} {.data.token}'
+SCRIPT
+        cut -d ' ' -f 1 "$2/files" | base64 -d >"$2/ca.crt"
+        cut -d ' ' -f 2 "$2/files" | base64 -d >"$2/token"
+        ;;
+esac
