@@ -14,7 +14,7 @@ ends_with() {
     local said
     said=$(trimtab workflows show "$instance" --wait 900 2>&1 || true)
     expect "$said" "$@"
-    echo "$said" | head -n 12
+    sed -n '/^status/p; /^error/p' <<<"$said"
 }
 
 run_job() { SITE=berlin CLUSTER=lab "${job[@]}" 2>&1; }
@@ -113,14 +113,16 @@ expect "$(await reachable trimtab get -t sites "$cluster/state" -o json)" false
 
 step 'the job installs the server, and fails at a worker that is switched off'
 for name in node worker; do trimtab call -t sites "/site[name=berlin]/virtual-machine[name=$name]/mark-ready"; done
-instance=$(trimtab workflows start install-cluster '{"target": "sites", "site": "berlin", "cluster": "lab"}' -o json | field id)
-ends_with failed install '/1/ ended with FAILURE'
+input='{"target": "sites", "site": "berlin", "cluster": "lab"}'
+trimtab workflows start install-cluster "$input" --dry-run >/dev/null
+instance=$(trimtab workflows start install-cluster "$input" -o json | field id)
+ends_with 'status   failed' runJob/install '/1/ ended with FAILURE'
 expect "$(<jenkins.log)" "$worker port 22: No route to host"
 
 step 'a retry installs only the worker, and the cluster is registered'
 mkdir "$MACHINES/$worker"
 trimtab workflows retry "$instance" >/dev/null
-ends_with completed
+ends_with 'status   completed' register/runRegisterCluster
 installed_once
 expect "$(<"$MACHINES/$worker/etc/rancher/rke2/config.yaml")" rack=two radio=du:NoSchedule "\"node-ip\": \"$worker\""
 expect "$(<"$MACHINES/$NODE_ADDRESS/etc/rancher/rke2/config.yaml")" $'- "multus"\n- "calico"' '"disable-etcd": false'

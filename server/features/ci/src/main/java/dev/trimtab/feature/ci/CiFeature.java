@@ -25,7 +25,8 @@ public record CiFeature(Workflows workflows, Function<TargetId, Access> access) 
         library.add(
                 "jenkins.build",
                 new Signature(
-                        List.of("url", "job", "within"), List.of("credentials", "parameters", "optional-parameters", "run")),
+                        List.of("url", "job", "within"),
+                        List.of("credentials", "parameters", "optional-parameters", "run")),
                 new JenkinsBuild(workflows.requests()));
         library.add("source.check", Signature.of("target", "chart", "version"), new SourceCheck(access));
         library.add("trimtab.probe", Signature.of("target", "url", "within"), new EndpointProbe(access));

@@ -349,7 +349,9 @@ final class JenkinsBuild implements StepFunction {
     }
 
     private static boolean isRunning(JsonNode build) {
-        return build.path("building").asBoolean() || build.path("inProgress").asBoolean() || !build.hasNonNull("result");
+        return build.path("building").asBoolean()
+                || build.path("inProgress").asBoolean()
+                || !build.hasNonNull("result");
     }
 
     private static ProblemException problem(int status, String detail) {
