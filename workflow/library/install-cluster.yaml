@@ -90,7 +90,7 @@ value:
           with: {target: '${ $context.target }', path: '${ $context.path + "/api-server" }'}
       - endWithoutApiServer: # register-cluster starts by itself when an address is added
           if: .value == null
-          set: {}
+          set: {done: true}
           then: end
       - reachCluster:
           try:
