@@ -108,7 +108,7 @@
     <mongodb.version>5.15.0</mongodb.version>
     <kotlin.version>2.2.21</kotlin.version>
     <kotlinx-immutable.version>0.4.0</kotlinx-immutable.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.8</logback.version>
     <netty.version>4.1.141.Final</netty.version>
     <nimbus.version>10.9.1</nimbus.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
@@ -134,8 +134,8 @@
     <serverlessworkflow.version>7.13.4.Final</serverlessworkflow.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <!-- That of JGit. -->
-    <sshd.version>2.19.0</sshd.version>
+    <!-- JGit is built with 2.19.0, which has known vulnerabilities. -->
+    <sshd.version>2.20.1</sshd.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <triemap.version>1.3.2</triemap.version>
     <yang-models.version>14.0.20</yang-models.version>

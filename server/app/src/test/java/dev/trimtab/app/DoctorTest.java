@@ -138,7 +138,7 @@ class DoctorTest {
         assertThat(server.send("PATCH", data, "{'community': [{'name': 'planted-key', 'view': 'planted-wrong'}]}").status()).isEqualTo(422);
         ok("POST", "/api/v1/targets", "{'name': 'acme', 'model': 'aether', 'version': '2.1.0'}");
         ok("PATCH", "/api/v1/targets/acme/data?path=/", """
-                {'site': [{'site-id': 'berlin', 'imsi-definition': {'mcc': '315', 'mnc': '010', 'enterprise': 1, 'format': 'CCCNNNSSSSSSSSS'},
+                {'site': [{'site-id': 'berlin', 'imsi-definition': {'mcc': '315', 'mnc': '010', 'enterprise': 999, 'format': 'CCCNNNEEESSSSSS'},
                   'sim-card': [{'sim-id': 'sim-%s', 'imsi': '%s', 'iccid': '8901260123456789012', 'msisdn': '491701234567',
                     'keys': {'k': '00112233445566778899aabbccddeeff', 'opc': 'ffeeddccbbaa99887766554433221100'}}]}]}""".formatted(IMSI, IMSI));
         server.sendWith(RunningServer.basic("planted-user", "planted-guess"), "GET", "/api/v1/me", "");

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.RestFixture.Answer;
@@ -109,6 +111,27 @@ final class KeysAndValuesTest {
         assertThat(rest.delete(THINGS + "/*").status()).isEqualTo(400);
         assertThat(rest.delete(THINGS + "/%2A").status()).isEqualTo(400);
         assertThat(rest.get(THINGS + "/x").status()).isEqualTo(200);
+    }
+
+    @Test
+    void emptyKeyInsideAValueCreatesNoEntry() {
+        String things = "/api/v1/targets/probe/data?path=/things";
+        String list = things + "/thing";
+        String entry = list + "%5Bname=%5D";
+        for (Answer refused : List.of(
+                rest.post(THINGS, "{'name': ''}"),
+                rest.put(list, "[{'name': 'x'}, {'name': ''}]"),
+                rest.patch(things, "{'thing': [{'name': '', 'big': '1'}]}"))) {
+            assertThat(refused.text()).contains("a new entry of thing has no name: its key name is empty");
+            assertThat(refused.status()).isEqualTo(422);
+        }
+
+        assertThat(rest.put(entry, "{'big': '1'}").status()).isEqualTo(201);
+        assertThat(rest.put(list, "[{'name': 'x'}, {'name': '', 'big': '2'}]").status()).isEqualTo(200);
+        String undo = "/api/v1/transactions/" + rest.delete(list).json().path("transaction") + "/rollback";
+        assertThat(rest.post(undo, "").status()).isEqualTo(200);
+        assertThat(rest.delete(entry).status()).isEqualTo(200);
+        assertThat(rest.get(THINGS).json()).hasSize(1);
     }
 
     @Test

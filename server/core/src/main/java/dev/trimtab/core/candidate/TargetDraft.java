@@ -170,6 +170,9 @@ public final class TargetDraft {
     }
 
     private void executeKeeping(Step step, TreeDraft draft) {
+        if (step instanceof Step.Write write && !tolerances.bringsExistingData(baseSnapshot.tree().target())) {
+            NamelessEntries.refuse(write, draft);
+        }
         KeptEntries kept = step instanceof Step.Write write
                         && write.operation() instanceof Operation.Replace
                         && write.at().schema().hasSecretLists()

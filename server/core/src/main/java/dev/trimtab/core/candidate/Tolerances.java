@@ -44,6 +44,14 @@ record Tolerances(Command command, WorkingTrees trees, CatalogChanges targets, M
         return root == null ? Tolerance.NOTHING : old.served().validator().violatedIn(root, waived);
     }
 
+    /** Returns whether the command's values are those of a backend or of an earlier configuration, which nobody has typed. */
+    boolean bringsExistingData(TargetId target) {
+        return isImport(target)
+                || command.lineageAt(target).isUndo()
+                || command.is(Source.Trait.UNDO)
+                || command.is(Source.Trait.UNATTENDED);
+    }
+
     private boolean isImport(TargetId target) {
         Lineage lineage = command.lineageAt(target);
         return lineage.importedFrom() != null && !lineage.isUndo();

@@ -180,11 +180,12 @@ public final class ProviderResource {
     public JsonNode token(Call<DeviceTokenRequestDto> call) {
         Context ctx = call.ctx();
         SignIns known = signIns();
-        String request = call.body().request();
+        DeviceTokenRequestDto asked = call.body();
+        String request = asked.request();
         if (request.isBlank()) {
             throw Json.malformed("'request' in the body is empty");
         }
-        String verifier = call.body().verifier();
+        String verifier = asked.verifier();
         if (verifier != null) {
             return loggedIn(ctx, recorded(ctx, () -> known.finishForCommand(request, verifier)));
         }
