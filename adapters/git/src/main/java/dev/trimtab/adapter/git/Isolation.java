@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps JGit from reading or writing the Git configuration of the machine and its user, which could switch off checks of TLS. */
 final class Isolation extends SystemReader.Delegate {
+    /**
+     * JGit adds a pack with each push to a repository in a local folder, and keeps replaced packs for an hour. Beyond this limit, 50 by
+     * default, every push therefore repacks the whole repository.
+     */
+    private static final int PACKS_MAX = 1000;
+
     private Isolation(SystemReader delegate) {
         super(delegate);
     }
@@ -30,7 +36,9 @@ final class Isolation extends SystemReader.Delegate {
 
     @Override
     public FileBasedConfig openSystemConfig(Config parent, FS fs) {
-        return empty(parent, fs);
+        FileBasedConfig defaults = empty(parent, fs);
+        defaults.setInt("gc", null, "autoPackLimit", PACKS_MAX);
+        return defaults;
     }
 
     @Override

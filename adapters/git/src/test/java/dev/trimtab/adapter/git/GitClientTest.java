@@ -214,6 +214,21 @@ class GitClientTest {
     }
 
     @Test
+    void aBurstOfPushesDoesNotRepackALocalRepository() throws Exception {
+        var settings = origin.repository().getConfig();
+        settings.setBoolean("gc", null, "autoDetach", false);
+        settings.save();
+        GitClient client = client(origin.path(), "");
+
+        for (int push = 0; push < 53; push++) {
+            client.put(client.file("a.txt", Path.ROOT, push + "\n"), false);
+        }
+
+        assertThat(origin.log()).hasSize(53);
+        assertThat(java.nio.file.Path.of(origin.path(), "packed-refs")).doesNotExist();
+    }
+
+    @Test
     void logHasNoFileNames() throws Exception {
         GitClient client = client(origin.path(), "");
         String name = client.nameInLog(client.key("community/hush.yaml"));
