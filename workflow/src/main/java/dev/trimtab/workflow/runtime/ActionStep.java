@@ -3,10 +3,11 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionService;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 
 /** A step {@code trimtab.call}: the call of a YANG action, which is made at most once. */
 record ActionStep(TargetId target, Path path, JsonNode input) {
@@ -24,6 +27,7 @@ record ActionStep(TargetId target, Path path, JsonNode input) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BEGUN = "begun";
+    private static final String CONFIRM_FROM = "triggers-confirm-from";
 
     static ActionStep of(Effect.Call call) {
         JsonNode with = call.arguments();
@@ -48,18 +52,43 @@ record ActionStep(TargetId target, Path path, JsonNode input) {
         }
     }
 
-    /** Refuses a confirmation that may have been given after the backup too. A restore also repeats triggers and schedules. */
-    void requireNoReplay(RecordStore store, Instant began) throws ProblemException {
+    /**
+     * Refuses a confirmation that may have been given after the backup too. Triggers and schedules can repeat one at any later time: they
+     * act on data that lacks what they did, and on lost changes that are made again.
+     *
+     * @param outermost the instance that waits for all others that have led to this step
+     */
+    void requireNoReplay(WorkflowServices parts, Instance outermost) throws ProblemException {
         if (input.propertyStream().noneMatch(leaf -> leaf.getKey().matches("(.*:)?" + ActionCall.CONFIRMATION))) {
             return;
         }
-        if (LastRestore.isAfter(store, began)) {
+        LastRestore last = LastRestore.of(parts.store()).orElse(null);
+        if (last == null) {
+            return;
+        }
+        if (last.time().isAfter(outermost.started())) {
             throw replay("this work began before the restore. Check that, and start a new instance");
         }
-        if (LastRestore.of(store)
-                .filter(last -> last.acknowledgedBy().isEmpty())
-                .isPresent()) {
+        if (last.acknowledgedBy().isEmpty()) {
             throw replay("nobody has acknowledged the restore. See 'trimtab restore-report'");
+        }
+        boolean isAllowed = triggersConfirmFrom(parts)
+                .filter(time -> time.isAfter(last.time()) && !time.isAfter(outermost.started()))
+                .isPresent();
+        if (outermost.cause().starter() == null && !isAllowed) {
+            throw replay(
+                    "the server was restored, and nobody has started this work. Check that, and start a new instance."
+                            + " To trust later ones, set /system/workflows/" + CONFIRM_FROM + " to the present time");
+        }
+    }
+
+    private static Optional<Instant> triggersConfirmFrom(WorkflowServices parts) {
+        DataNode settings = DataNode.root(parts.targets().require(TargetId.SYSTEM), Content.CONFIG)
+                .at("system", "workflows");
+        try {
+            return Optional.of(Instant.parse(settings.text(CONFIRM_FROM)));
+        } catch (DateTimeParseException _) {
+            return Optional.empty(); // it is not set
         }
     }
 

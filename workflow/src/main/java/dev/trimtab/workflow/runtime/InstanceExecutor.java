@@ -389,7 +389,7 @@ final class InstanceExecutor {
         State idle = Engine.remember(state, ActionStep.memo(false), "");
         state = idle;
         step.requireNew(call);
-        step.requireNoReplay(parts.store(), began(kept.instance()));
+        step.requireNoReplay(parts, outermost(kept.instance()));
         State begun = Engine.remember(idle, ActionStep.memo(true), "the action " + step);
         state = begun;
         if (!save() || !state.equals(begun)) {
@@ -412,12 +412,12 @@ final class InstanceExecutor {
         }
     }
 
-    /** The start of the outermost instance that waits for this one. */
-    private Instant began(Instance instance) {
+    /** The outermost instance that waits for this one, or else this one. */
+    private Instance outermost(Instance instance) {
         return Optional.ofNullable(instance.parent())
                 .flatMap(instances::find)
-                .map(parent -> began(parent.instance()))
-                .orElse(instance.started());
+                .map(parent -> outermost(parent.instance()))
+                .orElse(instance);
     }
 
     private VisibleTarget visible(String target) {
