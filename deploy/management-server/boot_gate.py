@@ -1,6 +1,6 @@
 """The boot gate: serves an installer only after Trimtab has used up the machine's request.
 
-It keeps no state. Whatever fails, Nginx tells the machine to boot from its disk.
+It stores nothing. Whatever fails, Nginx tells the machine to boot from its disk.
 """
 
 import argparse
@@ -8,20 +8,25 @@ import hashlib
 import json
 import re
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from http.client import HTTPException
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from threading import Semaphore
+from threading import Lock, Semaphore
+from time import monotonic
 from urllib.error import HTTPError
 from urllib.parse import quote
 from urllib.request import Request, urlopen
 
 TIMEOUT_SECONDS = 20
+ONIE_WAIT_SECONDS = 2
+ONIE_KEEP_SECONDS = 300
 ANSWER_BYTES_MAX = 65536
+FAILURE_CHARS_MAX = 200
 CALLS = Semaphore(16)  # Trimtab refuses too many actions at once
 WORD = "([a-z0-9-]{1,64})"
-REPORT = re.compile(r"^( +url: )http://trimtab\.invalid/report$", re.MULTILINE)
+REPORT = re.compile(r"^( +(?:url:|-) )http://trimtab\.invalid/report$", re.MULTILINE)
 
 
 class RefusedError(Exception):
@@ -67,7 +72,6 @@ class Site:
 
     def claim(self, boot: str, mac: str) -> tuple[Machine, str]:
         """Uses up the request of the machine with this port, and returns the machine and its token."""
-        mac = mac.lower().replace("-", ":")
         machine = self.find(boot, mac)
         output = self.call(machine.name, "claim", {"mac-address": mac, "fingerprint": machine.fingerprint()})
         return machine, output["token"]
@@ -89,6 +93,29 @@ class Site:
             raise RefusedError(f"{error.code} {error.read(ANSWER_BYTES_MAX).decode()}") from error
 
 
+class OnieClaims:
+    """ONIE hangs up after three silent seconds, and asks again. So a late answer is kept for its next try, and given once."""
+
+    def __init__(self, site: Site) -> None:
+        self.site = site
+        self.threads = ThreadPoolExecutor(16)
+        self.lock = Lock()
+        self.open: dict[str, tuple[Future[tuple[Machine, str]], float]] = {}
+
+    def claim(self, mac: str) -> Machine:
+        name = self.site.find("onie", mac).name
+        with self.lock:
+            if name not in self.open or self.open[name][1] < monotonic():
+                self.open[name] = self.threads.submit(self.site.claim, "onie", mac), monotonic() + ONIE_KEEP_SECONDS
+            pending = self.open[name]
+        wait([pending[0]], ONIE_WAIT_SECONDS)
+        with self.lock:
+            if not pending[0].done() or self.open.get(name) is not pending:
+                raise TimeoutError(f"{name} gets Trimtab's answer at its next try")
+            del self.open[name]
+        return pending[0].result()[0]
+
+
 class Gate(BaseHTTPRequestHandler):
     """One request from Nginx. Neither HEAD nor a browser uses up an installation."""
 
@@ -99,7 +126,7 @@ class Gate(BaseHTTPRequestHandler):
         self.route({f"ipxe/{WORD}": self.ipxe, "onie": self.onie, f"seed/{WORD}/{WORD}/{WORD}/{WORD}": self.seed})
 
     def do_POST(self) -> None:
-        self.route({f"report/{WORD}/{WORD}": self.report})
+        self.route({f"report/{WORD}/{WORD}": self.report, f"report/{WORD}/{WORD}/failure": self.failure})
 
     def route(self, routes: dict[str, Callable[..., None]]) -> None:
         try:
@@ -115,7 +142,7 @@ class Gate(BaseHTTPRequestHandler):
     def ipxe(self, mac: str) -> None:
         if not self.headers.get("User-Agent", "").startswith("iPXE/"):
             raise RefusedError("the client is not iPXE")
-        machine, token = self.server.site.claim("ipxe", mac)
+        machine, token = self.server.site.claim("ipxe", mac.replace("-", ":"))
         if machine.image:
             script = f"set trimtab-report {self.url('report', machine.name, token)}\nchain {machine.image}\n"
         else:
@@ -126,7 +153,7 @@ class Gate(BaseHTTPRequestHandler):
     def onie(self) -> None:
         if self.headers.get("ONIE-OPERATION") != "os-install":
             raise RefusedError("the client is not ONIE in its install mode")
-        machine, _ = self.server.site.claim("onie", self.headers.get("ONIE-ETH-ADDR", ""))
+        machine = self.server.onie.claim(self.headers.get("ONIE-ETH-ADDR", "").lower().replace("-", ":"))
         self.answer(302, location=machine.image)
 
     def seed(self, name: str, fingerprint: str, token: str, file: str) -> None:
@@ -143,6 +170,11 @@ class Gate(BaseHTTPRequestHandler):
 
     def report(self, name: str, token: str) -> None:
         self.server.site.call(name, "report", {"token": token})
+        self.answer(200)
+
+    def failure(self, name: str, token: str) -> None:
+        why = re.sub("[^ -~]", "?", self.headers.get("Trimtab-Failure", ""))[:FAILURE_CHARS_MAX]
+        self.server.site.call(name, "report", {"token": token, "failure": why or "It gave no reason."})
         self.answer(200)
 
     def url(self, *parts: str) -> str:
@@ -166,6 +198,7 @@ class Server(ThreadingHTTPServer):
     def __init__(self, port: int, site: Site) -> None:
         super().__init__(("127.0.0.1", port), Gate)
         self.site = site
+        self.onie = OnieClaims(site)
 
 
 def main() -> None:

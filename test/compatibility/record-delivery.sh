@@ -119,7 +119,8 @@ add_request_to_install() {
         \"connection\": {\"adapter\": \"config-repo\", \"option\": [{\"name\": \"repository\", \"value\": \"$repository\"}]}}"
     await has_state sites in-sync
     trimtab set --target sites / --wait 60 "$(jq 'del(.. | ."api-server"?) | ."trimtab-provisioning:site"[0].services |= del(.installer) + {autoinstall:
-        {kernel: "http://10.0.0.129/vmlinuz", initrd: "http://10.0.0.129/initrd", image: "http://10.0.0.129/ubuntu.iso", "ssh-key": ["ssh-ed25519 AAAAC3Nz"]}}' \
+        {kernel: "http://10.0.0.129/vmlinuz", initrd: "http://10.0.0.129/initrd", image: "http://10.0.0.129/ubuntu.iso",
+        "ssh-key": ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIERKBoOUAOtkV/vnxyCy5heTPfGN75YiiSMnoMq8EzPq"]}}' \
         "$release/yang/provisioning/1.0.0/examples/site.json")"
     trimtab call --target sites "$install" "$("$release/trimtab" call --target sites "$install" -o json)"
     { git -C "$repository" show main:sites/berlin/boot/node1.{ipxe,user-data}; } | openssl dgst -sha256 -r | cut -c -64 > delivery/fingerprint

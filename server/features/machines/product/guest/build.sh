@@ -4,7 +4,7 @@ set -eu
 qemu=$1
 pack() { (cd guest && find . | bin/busybox cpio -o -H newc) > "$1"; }
 
-mkdir -p guest/bin guest/dev guest/proc guest/sys guest/modules guest/etc guest/srv guest/var/lib/misc
+mkdir -p guest/bin guest/dev guest/proc guest/sys guest/run guest/modules guest/etc guest/srv guest/var/lib/misc
 cp "$qemu/bin/busybox" guest/bin
 ln -s busybox guest/bin/sh
 cp "$(dirname "$0")/init.sh" guest/init

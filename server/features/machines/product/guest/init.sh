@@ -22,6 +22,13 @@ fi
 
 value() { sed -n "s/^ *$1: //p" /autoinstall.yaml; }
 
+# Runs the one command of a section: a script, its name and its arguments.
+run() {
+    command=$(sed -n "/^  $1:/,/^  [a-z]/p" /autoinstall.yaml | sed '1,/- |$/d; $d')
+    name="^ *- $1\$"
+    echo "$command" | sed -n "/$name/,\$s/^ *- //p" | xargs sh -ec "$(echo "$command" | sed "/$name/,\$d")"
+}
+
 (
     set -e
     grep -w autoinstall /proc/cmdline
@@ -29,9 +36,7 @@ value() { sed -n "s/^ *$1: //p" /autoinstall.yaml; }
     : "${ds:?}"
     wget -O - "${ds#*;s=}meta-data"
     wget -O /autoinstall.yaml "${ds#*;s=}user-data"
-    early=$(sed '1,/- |$/d; /- choose-disk/,$d' /autoinstall.yaml)
-    named=$(sed -n 's|^ *- "\(/dev/.*\)"|\1|p' /autoinstall.yaml)
-    sh -ec "$early" choose-disk ${named:+"$named"}
+    run early-commands || { run error-commands; exit 1; }
     value hostname | dd of="$(value path | tr -d '"')" conv=notrunc,fsync
     wget -O - --post-data "hostname=$(value hostname)" "$(value url)"
 )

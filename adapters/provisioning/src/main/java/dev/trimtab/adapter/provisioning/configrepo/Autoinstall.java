@@ -1,9 +1,14 @@
 package dev.trimtab.adapter.provisioning.configrepo;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Host;
 import dev.trimtab.document.edit.YamlText;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
 
 /** A server's iPXE script and user data for Ubuntu's installer. The model's types keep iPXE's syntax out of the URLs. */
 final class Autoinstall {
@@ -13,22 +18,42 @@ final class Autoinstall {
     /** Three seconds apart. */
     private static final int REPORT_TRIES = 40;
 
-    /** Matches no disk until {@link #CHOOSE_DISK} has replaced it. Left to itself, the installer would take the largest. */
+    /** Matches no disk until {@link #CHECK} has replaced it. Left to itself, the installer would take the largest. */
     private static final String NO_DISK = "/dev/trimtab-disk";
 
-    /** Gets the named disk as its argument, if there is one. The installer reads its file again afterwards. */
-    private static final String CHOOSE_DISK = """
-            if [ $# = 0 ]; then
-              for disk in /sys/block/*; do
-                case ${disk##*/} in sr* | fd*) continue ;; esac
-                if [ -e "$disk/device" ] && [ "$(cat "$disk/size")" != 0 ] && [ "$(cat "$disk/hidden")" != 1 ]; then
-                  set -- "$@" "/dev/${disk##*/}"
-                fi
-              done
-            fi
-            [ $# = 1 ] || { echo "Not installed: the machine has $# disks. Set its install-disk." >&2; exit 1; }
-            disk=$(readlink -f "$1") && [ -e "/sys/block/${disk##*/}" ] || { echo "Not installed: $1 is no disk." >&2; exit 1; }
+    /**
+     * Runs before the disk is touched. Its arguments are the named disk, and each port's name and MAC address; disk and addresses may be
+     * empty. If an address is missing, cloud-init sets up neither network nor account. The installer reads its file again afterwards.
+     */
+    private static final String CHECK = """
+            refuse() { echo "Nothing was erased: $1" | tee /run/trimtab-failure >&2; exit 1; }
+            named=$1; shift
+            ports=$*
+            present=$(cat /sys/class/net/*/address | grep '[1-9a-f]' | xargs)
+            while [ $# != 0 ]; do
+              holder=$(cat "/sys/class/net/$1/address" 2> /dev/null) || true
+              [ -n "$2$holder" ] || refuse "the machine has no port named $1. Set that port's mac-address."
+              case $present in *"$2"*) ;; *) refuse "the MAC address $2 of $1 is missing. The machine has $present." ;; esac
+              case $ports in *"${2:+$holder}"*) ;; *) refuse "the name $1 is taken by the port $holder. Add that port." ;; esac
+              shift 2
+            done
+            for disk in /sys/block/*; do
+              case ${disk##*/} in sr* | fd*) continue ;; esac
+              if [ -e "$disk/device" ] && [ "$(cat "$disk/size")" != 0 ] && [ "$(cat "$disk/hidden")" != 1 ]; then
+                set -- "$@" "/dev/${disk##*/}"
+              fi
+            done
+            [ -n "$named" ] || [ $# = 1 ] || refuse "the machine has $# disks. Set its install-disk."
+            disk=$(readlink -f "${named:-$1}") && [ -e "/sys/block/${disk##*/}" ] || refuse "$named is no disk. The machine has $*."
+            [ "$(cat "/sys/block/${disk##*/}/ro")" != 1 ] || refuse "the disk $disk is read-only."
+            [ "$(cat "/sys/block/${disk##*/}/size")" -ge 8388608 ] || refuse "the disk $disk has less than 4 GiB."
             sed -i "s|/dev/trimtab[-]disk|$disk|" /autoinstall.yaml
+            """;
+
+    /** Runs after any failure of the installer, also that of {@link #CHECK}. Its argument is the URL for reports. */
+    private static final String REPORT_FAILURE = """
+            why=$(cat /run/trimtab-failure 2> /dev/null) || why='Its disk may be erased. See its console.'
+            http_proxy= wget -q -T 30 -O /dev/null --post-data '' --header "Trimtab-Failure: $why" "$1/failure"
             """;
 
     private Autoinstall() {}
@@ -50,22 +75,50 @@ final class Autoinstall {
     static String userData(Site site, Host host) {
         ObjectNode file = Members.object();
         ObjectNode install = file.putObject("autoinstall").put("version", 1);
-        var choose = install.putArray("early-commands")
-                .addArray()
-                .add("sh")
-                .add("-ec")
-                .add(CHOOSE_DISK)
-                .add("choose-disk");
-        host.node().optionalText("install-disk").ifPresent(choose::add);
+        ConfigNode settings = site.services().container("autoinstall");
+        Netplan.of(site, host).ifPresent(install::setAll);
+        ArrayNode check = command(install, "early-commands", CHECK)
+                .add(host.node().optionalText("install-disk").orElse(""));
+        Netplan.neededPorts(install.path("network"))
+                .forEach((name, mac) -> check.add(name).add(mac));
+        command(install, "error-commands", REPORT_FAILURE).add(REPORT);
+        // Before 24.04, the installer would give up if it has a default route and reaches no mirror.
+        install.putObject("apt").put("fallback", "offline-install");
+        settings.optionalText("proxy").ifPresent(url -> install.put("proxy", url));
         install.putObject("storage")
                 .putObject("layout")
                 .put("name", "direct")
                 .putObject("match")
                 .put("path", NO_DISK);
-        Netplan.of(site, host).ifPresent(install::setAll);
         install.putObject("ssh").put("install-server", true).put("allow-pw", false);
-        install.set("user-data", firstBoot(site.services().container("autoinstall"), host));
+        install.set("user-data", firstBoot(settings, host));
         return "#cloud-config\n# " + Output.NOTICE + YamlText.of(file);
+    }
+
+    /** A section with one shell script, to which the caller adds the arguments. */
+    private static ArrayNode command(ObjectNode install, String section, String script) {
+        return install.putArray(section)
+                .addArray()
+                .add("sh")
+                .add("-ec")
+                .add(script)
+                .add(section);
+    }
+
+    /** Whether a public key, which has the model's pattern, has all its fields in full. */
+    static boolean isWhole(String key) {
+        List<String> words = List.of(key.split(" ", 3));
+        try {
+            var rest = ByteBuffer.wrap(Base64.getDecoder().decode(words.get(1)));
+            int fields = 0;
+            for (; rest.hasRemaining(); fields++) {
+                int length = rest.getInt();
+                rest.position(rest.position() + (length < 0 ? rest.capacity() : length));
+            }
+            return fields >= (words.getFirst().equals("ssh-ed25519") ? 2 : 3);
+        } catch (IllegalArgumentException | BufferUnderflowException _) {
+            return false;
+        }
     }
 
     /** For cloud-init in the installed system. So a report shows that the machine has booted from its disk. */

@@ -40,7 +40,13 @@ public record InstallPlan(List<String> macs, String image, String script, String
         if (obstacle.isPresent()) {
             throw new UntranslatableException(host.node().path(), obstacle.get());
         }
-        return of(site, host);
+        InstallPlan plan = of(site, host);
+        List<String> keys = site.services().container("autoinstall").texts("ssh-key");
+        if (plan.image().isEmpty() && keys.stream().noneMatch(Autoinstall::isWhole)) {
+            throw new UntranslatableException(
+                    host.node().path(), "nobody could log in, because its site has no complete ssh-key");
+        }
+        return plan;
     }
 
     /** The plan of a host without an {@link #obstacle}. */

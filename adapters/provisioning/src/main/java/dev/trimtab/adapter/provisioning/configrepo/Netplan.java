@@ -65,6 +65,7 @@ final class Netplan {
         addressed.forEach(this::address);
         Stream.of(Family.values()).forEach(this::defaultRoute);
         nameServers();
+        waitOnlyForMainLink();
         host.interfaces().stream()
                 .filter(each -> bonds.containsKey(each.name()) && !entry(each).has("interfaces"))
                 .forEach(each -> each.node()
@@ -78,6 +79,42 @@ final class Netplan {
             }
         }
         return network.size() > 1 ? Optional.of(file) : Optional.empty();
+    }
+
+    /** The ports without which a file's {@code network} does not work, each with the MAC address that it is found by, or an empty text. */
+    static Map<String, String> neededPorts(JsonNode network) {
+        Set<String> carriers = new HashSet<>();
+        network.path("vlans").forEach(vlan -> carriers.add(vlan.path("link").asText()));
+        network.path("bonds").forEach(bond -> bond.path("interfaces").forEach(port -> carriers.add(port.asText())));
+        Map<String, String> ports = new TreeMap<>();
+        network.path("ethernets").forEachEntry((name, port) -> {
+            if (port.has("match") || hasAddress(port) || carriers.contains(name)) {
+                ports.put(name, port.at("/match/macaddress").asText());
+            }
+        });
+        return ports;
+    }
+
+    private static boolean hasAddress(JsonNode entry) {
+        return Stream.of("addresses", "dhcp4", "dhcp6").anyMatch(entry::has);
+    }
+
+    /** Each boot waits two minutes for a link that has no cable and is not optional. */
+    private void waitOnlyForMainLink() {
+        Stream.of(ethernets, bonds, vlans)
+                .forEach(section -> section.values().forEach(one -> one.put("optional", true)));
+        mainAddress()
+                .flatMap(this::holder)
+                .map(this::entry)
+                .or(() -> addressed.stream()
+                        .map(this::entry)
+                        .filter(Netplan::hasAddress)
+                        .findFirst())
+                .ifPresent(main -> main.remove("optional"));
+    }
+
+    private Optional<Address> mainAddress() {
+        return host.mainAddress(Family.IPV4).or(() -> host.mainAddress(Family.IPV6));
     }
 
     private static boolean isVlan(Interface each) {
@@ -226,7 +263,7 @@ final class Netplan {
     }
 
     private void nameServers() {
-        Optional<Address> main = host.mainAddress(Family.IPV4).or(() -> host.mainAddress(Family.IPV6));
+        Optional<Address> main = mainAddress();
         List<String> servers =
                 main.map(address -> site.nameServers(address.prefix())).orElse(List.of());
         main.filter(_ -> !servers.isEmpty()).flatMap(this::holder).ifPresent(each -> {

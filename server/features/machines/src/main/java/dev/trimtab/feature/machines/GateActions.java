@@ -41,7 +41,11 @@ record GateActions(Installations installations) {
             Installation started = slot.get()
                     .filter(one -> one.accepts(call.input().path("token").asText(), slot.now()))
                     .orElseThrow(() -> new Failure.Denied("the token is wrong, used or expired").asException());
-            slot.put(Installation.ready(slot.now(), "It has reported.", started.macs()));
+            JsonNode failure = call.input().path("failure");
+            slot.put(
+                    failure.isMissingNode()
+                            ? Installation.ready(slot.now(), "It has reported.", started.macs())
+                            : started.failed(slot.now(), failure.asText()));
             return JsonNodeFactory.instance.objectNode();
         });
     }

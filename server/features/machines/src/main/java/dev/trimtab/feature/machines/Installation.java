@@ -53,6 +53,11 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
         return new Installation(Phase.OVERDUE, time, time, why, macs, tokenHash);
     }
 
+    /** The installer has stopped, so no report is expected any more. */
+    Installation failed(Instant now, String why) {
+        return new Installation(Phase.OVERDUE, now, now, "The installer has failed. " + why, macs, "");
+    }
+
     String status() {
         return phase.name().toLowerCase(Locale.ROOT);
     }
