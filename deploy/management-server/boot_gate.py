@@ -94,7 +94,7 @@ class Site:
 
 
 class OnieClaims:
-    """ONIE hangs up after three silent seconds, and asks again. So a late answer is kept for its next try, and given once."""
+    """ONIE hangs up after three silent seconds. So a late answer is kept for its next try, and given once."""
 
     def __init__(self, site: Site) -> None:
         self.site = site

@@ -26,7 +26,8 @@ value() { sed -n "s/^ *$1: //p" /autoinstall.yaml; }
 run() {
     command=$(sed -n "/^  $1:/,/^  [a-z]/p" /autoinstall.yaml | sed '1,/- |$/d; $d')
     name="^ *- $1\$"
-    echo "$command" | sed -n "/$name/,\$s/^ *- //p" | xargs sh -ec "$(echo "$command" | sed "/$name/,\$d")"
+    eval "set -- $(echo "$command" | sed -n "/$name/,\$s/^ *- //p" | tr '\n' ' ')"
+    sh -ec "$(echo "$command" | sed "/$name/,\$d")" "$@"
 }
 
 (
