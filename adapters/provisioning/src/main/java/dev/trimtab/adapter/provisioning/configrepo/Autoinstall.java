@@ -53,7 +53,7 @@ final class Autoinstall {
     /** Runs after any failure of the installer, also that of {@link #CHECK}. Its argument is the URL for reports. */
     private static final String REPORT_FAILURE = """
             why=$(cat /run/trimtab-failure 2> /dev/null) || why='Its disk may be erased. See its console.'
-            http_proxy= wget -q -T 30 -O /dev/null --post-data '' --header "Trimtab-Failure: $why" "$1/failure"
+            http_proxy= wget -q -O /dev/null --post-data '' --header "Trimtab-Failure: $why" "$1/failure"
             """;
 
     private Autoinstall() {}
