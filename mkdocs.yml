@@ -99,6 +99,7 @@ nav:
       - concepts/how-it-fits.md
       - concepts/transactions.md
       - concepts/refused-writes.md
+      - concepts/security.md
       - concepts/approvals.md
       - concepts/destructive-changes.md
       - concepts/actions.md
