@@ -97,8 +97,8 @@ nav:
           - how-to/add-an-adapter.md
   - Concepts:
       - concepts/how-it-fits.md
+      - concepts/five-ideas.md
       - concepts/transactions.md
-      - concepts/refused-writes.md
       - concepts/security.md
       - concepts/approvals.md
       - concepts/destructive-changes.md
@@ -108,7 +108,6 @@ nav:
       - concepts/drift.md
       - concepts/import.md
       - concepts/who-answers.md
-      - concepts/delivery-check.md
       - concepts/alarms.md
       - concepts/dials.md
       - concepts/ownership.md
@@ -125,6 +124,7 @@ nav:
           - reference/rest.md
           - reference/rest-operations.md
           - reference/gnmi.md
+          - reference/refused-writes.md
           - reference/admission.md
           - reference/sync-states.md
       - The server:
@@ -137,6 +137,7 @@ nav:
           - reference/conformance.md
       - Models and backends:
           - reference/models.md
+          - reference/delivery.md
           - reference/gnmi-devices.md
           - reference/netconf.md
           - reference/sd-core.md
@@ -159,6 +160,7 @@ nav:
       - reference/decisions.md
       - contributing/run-the-tests.md
       - contributing/delivery.md
+      - contributing/delivery-check.md
       - contributing/add-a-feature.md
       - contributing/add-an-endpoint.md
       - contributing/add-a-page.md

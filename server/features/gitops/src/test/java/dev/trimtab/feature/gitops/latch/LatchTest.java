@@ -116,7 +116,7 @@ final class LatchTest {
                         "`magnitude`",
                         policy(new Rounding(new Rounding.Magnitude(), Rounding.Direction.UP), 10, 300, 900)));
 
-        assertThat(Files.readString(java.nio.file.Path.of("../../../docs/concepts/latching.md")))
+        assertThat(Files.readString(java.nio.file.Path.of("../../../docs/reference/git-files.md")))
                 .contains(table);
     }
 
