@@ -1,19 +1,14 @@
 package dev.trimtab.cli;
 
-import dev.trimtab.contract.doctor.DoctorFindingDto;
-
-import dev.trimtab.client.Json;
-
-import dev.trimtab.contract.doctor.DoctorApi;
-
-import dev.trimtab.cli.common.OutputOptions;
-
-import dev.trimtab.contract.doctor.DiagnosisDto;
-
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.Json;
+import dev.trimtab.contract.doctor.DiagnosisDto;
+import dev.trimtab.contract.doctor.DoctorApi;
+import dev.trimtab.contract.doctor.DoctorFindingDto;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -40,11 +35,15 @@ final class DoctorCommand {
                 BackupCommand.download(api, Call.of(DoctorApi.GET_SUPPORT_BUNDLE), file);
                 output.print(
                         Json.object().put("file", file.toString()),
-                        () -> List.of(file + " has the bundle. Its files are plain text, which you can read before you send them"));
+                        () -> List.of(
+                                file
+                                        + " has the bundle. Its files are plain text, which you can read before you send them"));
                 return ExitCode.OK;
             }
             DiagnosisDto diagnosis = output.print(
-                    api, Call.of(DoctorApi.CHECK_SERVER).query("time", Instant.now().toString()), DoctorCommand::lines);
+                    api,
+                    Call.of(DoctorApi.CHECK_SERVER).query("time", Instant.now().toString()),
+                    DoctorCommand::lines);
             return diagnosis.findings().stream().anyMatch(one -> FAULTS.contains(one.status()))
                     ? ExitCode.DIFFERENT
                     : ExitCode.OK;

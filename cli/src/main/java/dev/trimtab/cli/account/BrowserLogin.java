@@ -1,25 +1,17 @@
 package dev.trimtab.cli.account;
 
-import dev.trimtab.contract.identity.IdentityApi;
-
-import dev.trimtab.contract.identity.DeviceTokenRequestDto;
-
-import dev.trimtab.client.NoAnswerException;
-
-import dev.trimtab.client.WrongInputException;
-
-import dev.trimtab.contract.identity.LoginDto;
-
-import dev.trimtab.contract.identity.LoginWaysDto;
-
-import dev.trimtab.cli.common.Terminal;
-
-import dev.trimtab.client.ApiClient;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.identity.DeviceTokenRequestDto;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.LoginDto;
+import dev.trimtab.contract.identity.LoginWaysDto;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +76,9 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
         terminal.err().flush();
         if (terminal.isInteractive()) {
             boolean isMac = System.getProperty("os.name").startsWith("Mac");
-            if (isMac || terminal.environment().containsKey("DISPLAY") || terminal.environment().containsKey("WAYLAND_DISPLAY")) {
+            if (isMac
+                    || terminal.environment().containsKey("DISPLAY")
+                    || terminal.environment().containsKey("WAYLAND_DISPLAY")) {
                 start(isMac ? "open" : "xdg-open", address);
             }
         }

@@ -1,7 +1,5 @@
 package dev.trimtab.cli.account;
 
-import dev.trimtab.contract.identity.LoginWaysDto;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Session;
@@ -17,6 +15,7 @@ import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.identity.LoginDto;
+import dev.trimtab.contract.identity.LoginWaysDto;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,12 +1,7 @@
 package dev.trimtab.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import dev.trimtab.cli.common.Terminal;
-
-import java.util.function.Function;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
@@ -14,6 +9,7 @@ import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Outline;
 import dev.trimtab.cli.text.Table;
@@ -29,6 +25,7 @@ import dev.trimtab.document.Node;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** {@code call --target T PATH INPUT}. */
@@ -71,9 +68,10 @@ public final class CallCommand {
                             "INPUT",
                             () -> DocumentReader.DEFAULT.json(input.get().orElse("{}")));
             ModelNode model = ModelNode.input(() -> Schemas.of(api, target.get()), path.get());
-            Function<JsonNode, JsonNode> send = body -> approval.addTo(
-                            Call.at(TargetsApi.CALL_ACTION, target.get(), path.get()).body(body))
-                    .json(api);
+            Function<JsonNode, JsonNode> send =
+                    body -> approval.addTo(Call.at(TargetsApi.CALL_ACTION, target.get(), path.get())
+                                    .body(body))
+                            .json(api);
             JsonNode members = TypedValues.of(given, model, TypedValues.Nulls.DROP);
             JsonNode first = send.apply(members);
             Terminal terminal = call.terminal();

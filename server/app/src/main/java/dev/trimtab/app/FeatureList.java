@@ -1,15 +1,12 @@
 package dev.trimtab.app;
 
-import dev.trimtab.app.keys.KeyFileAlarms;
-
-import dev.trimtab.app.doctor.DoctorFeature;
-
-import dev.trimtab.app.start.ServerConfig;
-
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.app.doctor.DoctorFeature;
+import dev.trimtab.app.keys.KeyFileAlarms;
 import dev.trimtab.app.keys.KeysFeature;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;

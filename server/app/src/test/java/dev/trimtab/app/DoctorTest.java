@@ -43,10 +43,18 @@ class DoctorTest {
     static void start() throws IOException {
         server = new RunningServer(
                 folder,
-                Map.of("backup-folder", folder.resolve("planted-folder").toString(), "rest-origins", "https://planted.example.org"));
+                Map.of(
+                        "backup-folder",
+                        folder.resolve("planted-folder").toString(),
+                        "rest-origins",
+                        "https://planted.example.org"));
         var model = new ObjectMapper().createObjectNode();
         model.putArray("secret-path").add("/community/name");
-        model.putArray("source").addObject().put("file-name", "agent.yang").put("implemented", true).put("text", MODULE);
+        model.putArray("source")
+                .addObject()
+                .put("file-name", "agent.yang")
+                .put("implemented", true)
+                .put("text", MODULE);
         ok("PUT", "/api/v1/models/agent/1.0.0", model.toString());
     }
 
@@ -63,8 +71,15 @@ class DoctorTest {
 
     /** Each finding as its status, check, text and remedy. */
     private static List<String> findings(Instant time) {
-        return server.get("/api/v1/doctor?time=" + time).path("findings").valueStream()
-                .map(one -> String.join(" ", one.path("status").asText(), one.path("check").asText(), one.path("text").asText(), one.path("remedy").asText()))
+        return server.get("/api/v1/doctor?time=" + time)
+                .path("findings")
+                .valueStream()
+                .map(one -> String.join(
+                        " ",
+                        one.path("status").asText(),
+                        one.path("check").asText(),
+                        one.path("text").asText(),
+                        one.path("remedy").asText()))
                 .toList();
     }
 
@@ -86,7 +101,10 @@ class DoctorTest {
         List<String> found = findings(Instant.now().minus(Duration.ofHours(1)));
 
         assertThat(found.getFirst()).startsWith("problem key-copy").contains("chmod o-r " + key);
-        assertFound(found, "unchecked key-copy", Hashing.sha256().hashBytes(Files.readAllBytes(key)).toString().substring(0, 16));
+        assertFound(
+                found,
+                "unchecked key-copy",
+                Hashing.sha256().hashBytes(Files.readAllBytes(key)).toString().substring(0, 16));
         assertFound(found, "warning clock", "ahead of yours", "NTP");
         assertFound(found, "warning tls", "tls-certificate");
         assertFound(found, "warning device-tls", "plain");
@@ -107,19 +125,28 @@ class DoctorTest {
 
     @Test
     void bundleHasNoSecretAndNoSubscriber() throws Exception {
-        List<String> planted = new ArrayList<>(List.of("planted", IMSI, "8901260123456789012", "491701234567", "00112233445566778899aabbccddeeff", "ffeeddccbbaa99887766554433221100"));
+        List<String> planted = new ArrayList<>(List.of(
+                "planted",
+                IMSI,
+                "8901260123456789012",
+                "491701234567",
+                "00112233445566778899aabbccddeeff",
+                "ffeeddccbbaa99887766554433221100"));
         planted.addAll(plant());
 
         Path zip = folder.resolve("bundle.zip");
         server.download("/api/v1/doctor/bundle", zip);
 
         Map<String, String> files = unpack(zip);
-        files.forEach((name, text) -> assertThat(text).as(name).doesNotContainIgnoringCase(planted.toArray(String[]::new)));
+        files.forEach(
+                (name, text) -> assertThat(text).as(name).doesNotContainIgnoringCase(planted.toArray(String[]::new)));
         assertThat(files.get("versions.txt")).contains("trimtab ", "java ", "model agent 1.0.0");
         assertThat(files.get("settings.txt")).contains("rest-port = 0", "rest-origins = (set)");
         assertThat(files.get("targets.txt")).contains("phone-(number) agent", "sync=unreachable");
         assertThat(files.get("log.txt")).contains("a test has failed", "java.io.IOException", "DoctorTest.plant");
-        assertThat(files.get("metrics.txt")).contains("trimtab_changes_total").doesNotContainPattern("(?m)\\(number\\)(E-?\\d+)?$");
+        assertThat(files.get("metrics.txt"))
+                .contains("trimtab_changes_total")
+                .doesNotContainPattern("(?m)\\(number\\)(E-?\\d+)?$");
         assertThat(files.get("threads.txt")).contains("virtual");
         assertThat(files).containsKeys("doctor.txt", "controllers.txt", "members.txt");
     }
@@ -134,8 +161,13 @@ class DoctorTest {
                 "{'name': '%s', 'model': 'agent', 'version': '1.0.0', 'description': 'planted-description', 'connection': {'address': '127.0.0.1', 'port': 1, 'credentials': 'lab'}}"
                         .formatted(phone));
         String data = "/api/v1/targets/" + phone + "/data?path=/";
-        ok("PATCH", data, "{'community': [{'name': 'planted-community'}], 'password': 'planted-password', 'location': 'planted-value'}");
-        assertThat(server.send("PATCH", data, "{'community': [{'name': 'planted-key', 'view': 'planted-wrong'}]}").status()).isEqualTo(422);
+        ok(
+                "PATCH",
+                data,
+                "{'community': [{'name': 'planted-community'}], 'password': 'planted-password', 'location': 'planted-value'}");
+        assertThat(server.send("PATCH", data, "{'community': [{'name': 'planted-key', 'view': 'planted-wrong'}]}")
+                        .status())
+                .isEqualTo(422);
         ok("POST", "/api/v1/targets", "{'name': 'acme', 'model': 'aether', 'version': '2.1.0'}");
         ok("PATCH", "/api/v1/targets/acme/data?path=/", """
                 {'site': [{'site-id': 'berlin', 'imsi-definition': {'mcc': '315', 'mnc': '010', 'enterprise': 999, 'format': 'CCCNNNEEESSSSSS'},
@@ -152,11 +184,16 @@ class DoctorTest {
                 .log("a test has failed");
         LoggerFactory.getLogger("org.example.library").warn("a library quotes planted-text");
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> server.get("/api/v1/targets/" + phone).at("/state/sync").asText().equals("unreachable"));
+                .until(() -> server.get("/api/v1/targets/" + phone)
+                        .at("/state/sync")
+                        .asText()
+                        .equals("unreachable"));
         ok("POST", "/api/v1/service-accounts", "{'name': 'ci'}");
         return List.of(
                 RunningServer.PASSWORD,
-                ok("POST", "/api/v1/service-accounts/ci/tokens", "{'name': 't'}").path("token").asText(),
+                ok("POST", "/api/v1/service-accounts/ci/tokens", "{'name': 't'}")
+                        .path("token")
+                        .asText(),
                 ok("POST", "/api/v1/login", "").path("token").asText(),
                 Files.readString(folder.resolve("data.key")).strip());
     }

@@ -1,16 +1,12 @@
 package dev.trimtab.app;
 
-import java.util.stream.Stream;
-
-import java.net.InetSocketAddress;
-
-import com.sun.net.httpserver.HttpServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.app.RunningServer.Answer;
@@ -22,6 +18,7 @@ import io.grpc.Status.Code;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.HttpCookie;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -42,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -211,15 +209,24 @@ class KeycloakTest {
     @Test
     void commandLogsInThroughTheBrowserAndItsCodeIsValidOnce(@TempDir Path folder) throws Exception {
         var command = new ProcessBuilder(ROOT.resolve("trimtab").toString(), "login", "--browser", "--server", here);
-        command.environment().put("TRIMTAB_SESSION", folder.resolve("session.json").toString());
+        command.environment()
+                .put("TRIMTAB_SESSION", folder.resolve("session.json").toString());
         Process login = command.start();
         try (var browser = new Browser()) {
-            String address = login.errorReader().lines().filter(line -> line.startsWith("http")).findFirst().orElseThrow();
+            String address = login.errorReader()
+                    .lines()
+                    .filter(line -> line.startsWith("http"))
+                    .findFirst()
+                    .orElseThrow();
 
-            assertThat(browser.signIn(browser.open(address), "olga", "aglo").body()).startsWith("You are logged in");
+            assertThat(browser.signIn(browser.open(address), "olga", "aglo").body())
+                    .startsWith("You are logged in");
             assertThat(login.waitFor()).isZero();
             assertThat(login.inputReader().readLine()).endsWith("as olga");
-            assertThat(rest(JSON.readTree(folder.resolve("session.json").toFile()).findPath("token").asText())).isEqualTo(200);
+            assertThat(rest(JSON.readTree(folder.resolve("session.json").toFile())
+                            .findPath("token")
+                            .asText()))
+                    .isEqualTo(200);
         } finally {
             login.destroy();
         }
@@ -232,11 +239,15 @@ class KeycloakTest {
         command.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         command.start();
         try (var browser = new Browser()) {
-            var page = browser.open(here + "/api/v1/oidc/login?challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&port="
-                    + command.getAddress().getPort());
+            var page =
+                    browser.open(here + "/api/v1/oidc/login?challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&port="
+                            + command.getAddress().getPort());
             String code = browser.signIn(page, "olga", "aglo").uri().getQuery().replace("code=", "");
             String request = "{'request': '" + code + "', 'verifier': 'dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk'}";
-            return Stream.generate(() -> server.sendWith("", "POST", "/api/v1/oidc/token", request).status()).limit(2).toList();
+            return Stream.generate(() -> server.sendWith("", "POST", "/api/v1/oidc/token", request)
+                            .status())
+                    .limit(2)
+                    .toList();
         } finally {
             command.stop(0);
         }

@@ -219,14 +219,17 @@ class ProviderTokenTest {
         assertThat(redeem(code, challenge).status()).isEqualTo(401);
         assertThat(redeem(kept, verifier).status()).isEqualTo(401);
         assertThat(rest(redeem(code, verifier).body().path("token").asText())).isEqualTo(200);
-        assertThat(location(after(begun, "GET", callback + "&error=access_denied"))).endsWith(challenge + "?error=refused");
-        for (String wrong : List.of(login.replace("5000", "80"), login + "@example.org", login.replace("port=5000&", ""))) {
+        assertThat(location(after(begun, "GET", callback + "&error=access_denied")))
+                .endsWith(challenge + "?error=refused");
+        for (String wrong :
+                List.of(login.replace("5000", "80"), login + "@example.org", login.replace("port=5000&", ""))) {
             assertThat(server.sendWith("", "GET", wrong, "").status()).isEqualTo(400);
         }
     }
 
     private static Answer redeem(String code, String verifier) {
-        return server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': '%s', 'verifier': '%s'}".formatted(code, verifier));
+        return server.sendWith(
+                "", "POST", "/api/v1/oidc/token", "{'request': '%s', 'verifier': '%s'}".formatted(code, verifier));
     }
 
     @Test

@@ -7,11 +7,11 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.AppenderBase;
 import com.google.common.base.Ascii;
 import com.google.common.collect.EvictingQueue;
-import org.slf4j.event.KeyValuePair;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.KeyValuePair;
 
 /** Keeps the newest lines of the process's log in memory, for a bug report. Thread-safe. */
 public final class RecentLog extends AppenderBase<ILoggingEvent> {

@@ -155,7 +155,10 @@ public final class BackendController implements Controller {
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
         // A connection can outlast the reboot, as at a proxy. Then no new session compares the device.
         this.reboot = new ExpectedReboot(
-                BackendRecords.reboots(shared.store(), id), report, shared.clock(), () -> watch().ifPresent(DriftWatch::check));
+                BackendRecords.reboots(shared.store(), id),
+                report,
+                shared.clock(),
+                () -> watch().ifPresent(DriftWatch::check));
     }
 
     BackendId id() {
@@ -212,8 +215,8 @@ public final class BackendController implements Controller {
     /** Refuses the call of an action at a device that may be another one. */
     void requireKnownDevice() {
         if (isDevice() && hold.mayBeAnother()) {
-            throw new Failure.FailedPrecondition(
-                            "the backend of " + id + " may be another device; see 'trimtab targets " + id.target() + "'")
+            throw new Failure.FailedPrecondition("the backend of " + id
+                            + " may be another device; see 'trimtab targets " + id.target() + "'")
                     .asException();
         }
     }

@@ -1,29 +1,21 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.state.UnsavedCause;
-
-import dev.trimtab.core.target.ConnectionSettings;
-
-import dev.trimtab.model.TargetId;
-
-import dev.trimtab.engine.schema.SchemaAction;
-
-import dev.trimtab.core.feed.Targets;
-
-import dev.trimtab.core.transaction.RevisionMarks;
-
-import dev.trimtab.core.log.ConfigStore;
-
-import dev.trimtab.model.Path;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.state.UnsavedCause;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +40,11 @@ final class DeviceActions {
     private final InstantSource clock;
 
     DeviceActions(
-            Backends backends, BackendControllers controllers, ConfigStore store, Targets targets, InstantSource clock) {
+            Backends backends,
+            BackendControllers controllers,
+            ConfigStore store,
+            Targets targets,
+            InstantSource clock) {
         this.backends = backends;
         this.controllers = controllers;
         this.store = store;
@@ -58,7 +54,9 @@ final class DeviceActions {
 
     Optional<ActionHandler> find(SchemaAction action) {
         return action.among(List.of(REBOOT, PING))
-                .map(path -> path.equals(REBOOT) ? new Reboot() : call -> gnoi(device(call)).ping(call.input()));
+                .map(path -> path.equals(REBOOT)
+                        ? new Reboot()
+                        : call -> gnoi(device(call)).ping(call.input()));
     }
 
     private BackendController device(ActionCall call) {
@@ -72,8 +70,9 @@ final class DeviceActions {
                 ? devices.getFirst()
                 : backends.one(target, name).orElseThrow();
         if (!chosen.isDevice()) {
-            throw new Failure.Unsupported("the backend of " + chosen.id() + " is an adapter, and only a gNMI device has "
-                            + call.action().name())
+            throw new Failure.Unsupported(
+                            "the backend of " + chosen.id() + " is an adapter, and only a gNMI device has "
+                                    + call.action().name())
                     .asException();
         }
         chosen.requireKnownDevice();
@@ -86,9 +85,11 @@ final class DeviceActions {
                 .orElseThrow(() ->
                         new Failure.Unavailable("the device of " + device.id(), Duration.ofSeconds(5)).asException())
                 .gnoi()
-                .orElseThrow(() -> new Failure.Unsupported("only a gNMI device has gNOI. A NETCONF device has the RPCs of"
-                                + " its own model, which 'trimtab call --target " + device.id().target() + " --list /' lists")
-                        .asException());
+                .orElseThrow(
+                        () -> new Failure.Unsupported("only a gNMI device has gNOI. A NETCONF device has the RPCs of"
+                                        + " its own model, which 'trimtab call --target "
+                                        + device.id().target() + " --list /' lists")
+                                .asException());
     }
 
     private static FailureException refusal(String reason) {
@@ -136,7 +137,10 @@ final class DeviceActions {
                                 .map(time -> " It was last told to reboot at "
                                         + Instant.parse(time).truncatedTo(ChronoUnit.SECONDS) + ".")
                                 .orElse(""));
-        String facts = text + device.hold().location() + device.reboot().lastRequest() + store.jumps().newest();
+        String facts = text
+                + device.hold().location()
+                + device.reboot().lastRequest()
+                + store.jumps().newest();
         String digest =
                 Hashing.sha256().hashString(facts, StandardCharsets.UTF_8).toString();
         return text + " [" + digest.substring(0, DIGEST_LENGTH) + "]";
@@ -147,12 +151,11 @@ final class DeviceActions {
         if (cause.isEmpty()) {
             return "Edits of others are lost unless they are saved.";
         }
-        String loss =
-                switch (cause.get()) {
-                    case OFF -> "Trimtab does not save this device, so all changes since its last save are lost.";
-                    case WAITING, FAILED -> "Changes are not saved yet, and are lost.";
-                    case UNKNOWN -> "The device is not known to save, so changes since its last save may be lost.";
-                };
+        String loss = switch (cause.get()) {
+            case OFF -> "Trimtab does not save this device, so all changes since its last save are lost.";
+            case WAITING, FAILED -> "Changes are not saved yet, and are lost.";
+            case UNKNOWN -> "The device is not known to save, so changes since its last save may be lost.";
+        };
         String afterwards = device.hold().isOn()
                 ? "It is held, so Trimtab does not send them again."
                 : switch (device.connection().drift().policy()) {
@@ -186,7 +189,8 @@ final class DeviceActions {
                 if (isDryRun(call)) {
                     return JsonNodeFactory.instance.objectNode().put(ActionCall.CONFIRMATION, confirmation);
                 }
-                if (!confirmation.equals(call.input().path(ActionCall.CONFIRMATION).asText())) {
+                if (!confirmation.equals(
+                        call.input().path(ActionCall.CONFIRMATION).asText())) {
                     throw refusal("the confirmation is wrong, used or outdated. Call reboot without it for a new one");
                 }
                 undos = affected.stream()

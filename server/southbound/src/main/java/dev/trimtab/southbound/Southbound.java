@@ -1,9 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.port.action.ActionHandler;
-
-import dev.trimtab.engine.schema.SchemaAction;
-
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -15,6 +11,7 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.core.read.FetchedState;
@@ -29,6 +26,7 @@ import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;

@@ -1,24 +1,19 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.model.YangSource;
-
-import dev.trimtab.model.ModelId;
-
-import dev.trimtab.model.ModelDescription;
-
-import dev.trimtab.fixtures.demo.Clients;
-
-import dev.trimtab.engine.schema.LoadedModel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.device.Vendor;
 import dev.trimtab.fixtures.device.VendorDevice;
 import dev.trimtab.fixtures.device.VendorSystem.Reaction;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.YangSource;
 import dev.trimtab.proto.gnoi.RebootMethod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GnoiTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String SYSTEM = "/system/v1.0.x/system/system";
-    private static final String MODULE = "module box { namespace urn:box; prefix b; container host { leaf name { type string; } } }";
+    private static final String MODULE =
+            "module box { namespace urn:box; prefix b; container host { leaf name { type string; } } }";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -55,10 +51,14 @@ class GnoiTest {
     static void start() {
         server = AcmeServer.startEmpty(folder);
         clients = server.clients();
-        model = LoadedModel.load(
-                new ModelDescription(new ModelId("box", "1.0.0"), "Box", List.of(new YangSource("box.yang", MODULE, true))));
+        model = LoadedModel.load(new ModelDescription(
+                new ModelId("box", "1.0.0"), "Box", List.of(new YangSource("box.yang", MODULE, true))));
         var entry = JSON.createObjectNode();
-        entry.putArray("source").addObject().put("file-name", "box.yang").put("text", MODULE).put("implemented", true);
+        entry.putArray("source")
+                .addObject()
+                .put("file-name", "box.yang")
+                .put("text", MODULE)
+                .put("implemented", true);
         clients.commit("system", "/system/models/model[name=box][version=1.0.0]", entry.toString(), PATIENCE);
     }
 
@@ -109,14 +109,16 @@ class GnoiTest {
     }
 
     private void awaitSync(String sync) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(state().path("sync").asText()).isEqualTo(sync));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(state().path("sync").asText()).isEqualTo(sync));
     }
 
     private JsonNode rename(String query) {
         return ok(
                 "POST",
                 "/api/v1/transactions" + query,
-                "{'operations':[{'operation':'update','target':'%s','path':'/host/name','value':'leaf'}]}".formatted(target));
+                "{'operations':[{'operation':'update','target':'%s','path':'/host/name','value':'leaf'}]}"
+                        .formatted(target));
     }
 
     private Clients.Answer call(String action, String input) {
@@ -148,7 +150,8 @@ class GnoiTest {
         rename("");
 
         String confirmation = confirmation();
-        assertThat(confirmation).contains(target, "127.0.0.1", "since its last save are lost", "sends its own changes again");
+        assertThat(confirmation)
+                .contains(target, "127.0.0.1", "since its last save are lost", "sends its own changes again");
         assertThat(device.system().reboots()).isEmpty();
         assertRefused(reboot("yes", 600), 409, "confirmation is wrong");
 
@@ -162,7 +165,8 @@ class GnoiTest {
 
         device.boot();
         awaitSync("in-sync");
-        assertThat(device.inside().configuration(VendorDevice.TARGET).orElse("")).contains("leaf");
+        assertThat(device.inside().configuration(VendorDevice.TARGET).orElse(""))
+                .contains("leaf");
         await().atMost(PATIENCE).until(() -> !state().has("expected-back"));
         assertRefused(reboot(confirmation, 600), 409, "used or outdated");
     }
@@ -203,7 +207,8 @@ class GnoiTest {
         ok(
                 "PUT",
                 SYSTEM + "/approvals/rule/reboots",
-                "{'target':['system'],'path':['/system/targets/target[name=%s]/reboot'],'approver-group':['board']}".formatted(target));
+                "{'target':['system'],'path':['/system/targets/target[name=%s]/reboot'],'approver-group':['board']}"
+                        .formatted(target));
         assertRefused(reboot(confirmation(), 600), 409, "approv");
         assertThat(device.system().reboots()).isEmpty();
         assertThat(ok("GET", "/api/v1/change-requests", "").toString()).contains("reboot");
@@ -221,7 +226,13 @@ class GnoiTest {
         target = first;
         assertRefused(call("reboot", "{}"), 409, "a commit to another target at its address waits");
         assertThat(device.system().reboots()).isEmpty();
-        ok("POST", "/api/v1/pending-commits/" + ok("GET", "/api/v1/pending-commits", "").findPath("id").asText() + "/confirm", "");
+        ok(
+                "POST",
+                "/api/v1/pending-commits/"
+                        + ok("GET", "/api/v1/pending-commits", "")
+                                .findPath("id")
+                                .asText() + "/confirm",
+                "");
     }
 
     @Test
@@ -231,8 +242,10 @@ class GnoiTest {
 
         assertRefused(call("reboot", "{}"), 409, "is only observed");
         assertThat(call("ping", "{'destination':'127.0.0.9'}").body())
-                .hasToString("{'sent':3,'received':3,'min-time':'1.25','average-time':'1.25','max-time':'1.25'}".replace('\'', '"'));
-        assertThat(call("ping", "{'destination':'192.0.2.1','count':2}").body()).hasToString("{\"sent\":2,\"received\":0}");
+                .hasToString("{'sent':3,'received':3,'min-time':'1.25','average-time':'1.25','max-time':'1.25'}"
+                        .replace('\'', '"'));
+        assertThat(call("ping", "{'destination':'192.0.2.1','count':2}").body())
+                .hasToString("{\"sent\":2,\"received\":0}");
         assertRefused(call("ping", "{'destination':'-f; reload'}"), 422, "destination");
         assertRefused(call("ping", "{'destination':'127.0.0.9','count':11}"), 422, "count");
 

@@ -1,12 +1,11 @@
 package dev.trimtab.conformance;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Needs;
@@ -150,18 +149,21 @@ class LemmingTest {
     void pingsAndRebootsThroughGnoi() {
         String entry = "/system/v1.0.x/system/system/targets/target/leaf";
         await().atMost(SETTLED)
-                .until(() -> send("GET", TARGET, "").at("/state/connection").asText().equals("connected"));
+                .until(() ->
+                        send("GET", TARGET, "").at("/state/connection").asText().equals("connected"));
 
         JsonNode ping = send("POST", entry + "/ping", "{\"destination\": \"192.0.2.1\", \"count\": 2, \"size\": 1400}");
         var question = (ObjectNode) send("POST", entry + "/reboot", "{}");
         assertThat(device.configuration("/system/state")).doesNotContain("boot-time");
-        JsonNode reboot = send("POST", entry + "/reboot", question.put("back-within", 2).toString());
+        JsonNode reboot =
+                send("POST", entry + "/reboot", question.put("back-within", 2).toString());
 
         assertThat(ping.path("received").asInt()).isEqualTo(2);
         assertThat(ping.path("average-time").asDouble()).isBetween(30.0, 70.0);
         assertThat(reboot.has("expected-back")).isTrue();
         assertThat(device.configuration("/system/state")).contains("boot-time");
-        await().atMost(SETTLED).until(() -> !send("GET", TARGET, "").path("state").has("expected-back"));
+        await().atMost(SETTLED)
+                .until(() -> !send("GET", TARGET, "").path("state").has("expected-back"));
     }
 
     @Test

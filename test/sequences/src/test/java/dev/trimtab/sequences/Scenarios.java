@@ -1,7 +1,5 @@
 package dev.trimtab.sequences;
 
-import dev.trimtab.app.start.ServerConfig;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
@@ -9,6 +7,7 @@ import dev.trimtab.api.sequence.Scenario;
 import dev.trimtab.api.sequence.Sequences;
 import dev.trimtab.app.FeatureList;
 import dev.trimtab.app.keys.KeysFeature;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.encryption.KeyLog;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.engine.schema.LoadedModel;

@@ -13,7 +13,8 @@ import java.net.URI;
  * @param challenge the command's PKCE challenge; empty for a sign-in to the portal
  * @param code the provider's authorization code; empty until the browser is sent on to the command
  */
-record BegunSignIn(URI back, String page, State state, Nonce nonce, CodeVerifier verifier, String challenge, String code) {
+record BegunSignIn(
+        URI back, String page, State state, Nonce nonce, CodeVerifier verifier, String challenge, String code) {
     static BegunSignIn of(URI back, String page, String challenge) {
         return new BegunSignIn(back, page, new State(), new Nonce(), new CodeVerifier(), challenge, "");
     }

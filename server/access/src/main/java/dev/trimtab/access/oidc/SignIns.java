@@ -1,7 +1,5 @@
 package dev.trimtab.access.oidc;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import com.google.common.hash.Hashing;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
@@ -15,8 +13,10 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,7 +145,9 @@ public final class SignIns {
     public String finishForCommand(String code, String verifier) {
         String challenge = Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(Hashing.sha256().hashString(verifier, StandardCharsets.UTF_8).asBytes());
+                .encodeToString(Hashing.sha256()
+                        .hashString(verifier, StandardCharsets.UTF_8)
+                        .asBytes());
         BegunSignIn one = seal.open(code)
                 .filter(begun -> !begun.code().isEmpty() && begun.challenge().equals(challenge))
                 .orElseThrow(SignIns::notBegun);

@@ -1,12 +1,11 @@
 package dev.trimtab.api.rest;
 
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.Urls;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,7 +126,8 @@ final class KeysAndValuesTest {
         }
 
         assertThat(rest.put(entry, "{'big': '1'}").status()).isEqualTo(201);
-        assertThat(rest.put(list, "[{'name': 'x'}, {'name': '', 'big': '2'}]").status()).isEqualTo(200);
+        assertThat(rest.put(list, "[{'name': 'x'}, {'name': '', 'big': '2'}]").status())
+                .isEqualTo(200);
         String undo = "/api/v1/transactions/" + rest.delete(list).json().path("transaction") + "/rollback";
         assertThat(rest.post(undo, "").status()).isEqualTo(200);
         assertThat(rest.delete(entry).status()).isEqualTo(200);

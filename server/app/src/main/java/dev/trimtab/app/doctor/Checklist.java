@@ -1,25 +1,5 @@
 package dev.trimtab.app.doctor;
 
-import dev.trimtab.store.backup.BackupSchedule;
-
-import dev.trimtab.model.TargetId;
-
-import dev.trimtab.core.target.Selector;
-
-import dev.trimtab.core.feed.Targets;
-
-import dev.trimtab.feature.alarms.source.NodeAlarms;
-
-import dev.trimtab.feature.alarms.source.ServerAlarms;
-
-import dev.trimtab.feature.alarms.source.ModelAlarms;
-
-import dev.trimtab.core.read.DataNode;
-
-import dev.trimtab.engine.schema.Content;
-
-import dev.trimtab.core.target.ConnectionSettings;
-
 import static dev.trimtab.app.doctor.Diagnosis.Status.PROBLEM;
 import static dev.trimtab.app.doctor.Diagnosis.Status.UNCHECKED;
 import static dev.trimtab.app.doctor.Diagnosis.Status.WARNING;
@@ -27,7 +7,17 @@ import static dev.trimtab.app.doctor.Diagnosis.Status.WARNING;
 import com.google.common.hash.Hashing;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.feature.alarms.source.ModelAlarms;
+import dev.trimtab.feature.alarms.source.NodeAlarms;
+import dev.trimtab.feature.alarms.source.ServerAlarms;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.store.backup.BackupSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +45,8 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
         keyCopy(found);
         alarmRoutes(found);
         found.ask(keyFiles, "key-file", "The key file opens the data.");
-        found.ask(new ModelAlarms(platform.kernel().models()), "secrets", "No model has known passwords without a mark.");
+        found.ask(
+                new ModelAlarms(platform.kernel().models()), "secrets", "No model has known passwords without a mark.");
         found.ask(
                 new ServerAlarms(
                         platform.kernel(),
@@ -80,7 +71,8 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
             found.add(
                     "clock",
                     WARNING,
-                    "The server's clock is " + skew.abs().toSeconds() + " s " + (skew.isNegative() ? "behind" : "ahead of") + " yours.",
+                    "The server's clock is " + skew.abs().toSeconds() + " s "
+                            + (skew.isNegative() ? "behind" : "ahead of") + " yours.",
                     "Run NTP on both machines. Tokens and rollback timers follow the server's clock.");
         }
     }
@@ -88,7 +80,10 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     private void tls(Diagnosis found) {
         if (config.tls().isPresent()) {
             found.ok("tls", "REST and gNMI use TLS.");
-        } else if (config.http().url().filter(url -> "https".equals(url.getScheme())).isPresent()) {
+        } else if (config.http()
+                .url()
+                .filter(url -> "https".equals(url.getScheme()))
+                .isPresent()) {
             found.ok("tls", "The server listens only on its own machine, and rest-url names a proxy with TLS.");
         } else {
             found.add(
@@ -100,11 +95,13 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private void metricsPort(Diagnosis found) {
-        if (config.telemetry().metricsPort() > 0 && !ServerConfig.isLoopback(config.telemetry().metricsAddress())) {
+        if (config.telemetry().metricsPort() > 0
+                && !ServerConfig.isLoopback(config.telemetry().metricsAddress())) {
             found.add(
                     "metrics-port",
                     UNCHECKED,
-                    "The port " + config.telemetry().metricsPort() + " shows the names of targets, without TLS or a login.",
+                    "The port " + config.telemetry().metricsPort()
+                            + " shows the names of targets, without TLS or a login.",
                     "Check that a firewall or a network policy lets only Prometheus reach it.");
         }
     }
@@ -151,16 +148,25 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private DataNode system(Content content) {
-        return DataNode.root(platform.kernel().targets().require(TargetId.SYSTEM), content).at("system");
+        return DataNode.root(platform.kernel().targets().require(TargetId.SYSTEM), content)
+                .at("system");
     }
 
     private void backups(Diagnosis found) {
         Path folder = config.backups().map(BackupSchedule::folder).orElse(null);
         String last = system(Content.STATE).at("backups").text("last-success");
         if (folder == null) {
-            found.add("backups", PROBLEM, "The server takes no backups.", "Set backup-folder to a folder on another disk.");
+            found.add(
+                    "backups",
+                    PROBLEM,
+                    "The server takes no backups.",
+                    "Set backup-folder to a folder on another disk.");
         } else if (last.isEmpty()) {
-            found.add("backups", WARNING, "No scheduled backup has succeeded yet.", "See 'trimtab get -t system /system/backups'.");
+            found.add(
+                    "backups",
+                    WARNING,
+                    "No scheduled backup has succeeded yet.",
+                    "See 'trimtab get -t system /system/backups'.");
         } else if (isOnSameDisk(folder, config.data())) {
             found.add(
                     "backups",
@@ -183,21 +189,36 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     /** The server cannot know of a copy, so it gives what a copy can be compared with. */
     private void keyCopy(Diagnosis found) {
         Path file = config.dataKey().path();
-        if (config.backups().filter(backups -> file.startsWith(backups.folder())).isPresent()) {
-            found.add("key-copy", PROBLEM, "The key file is in the folder of the backups that it protects.", "Move it, and set data-key.");
+        if (config.backups()
+                .filter(backups -> file.startsWith(backups.folder()))
+                .isPresent()) {
+            found.add(
+                    "key-copy",
+                    PROBLEM,
+                    "The key file is in the folder of the backups that it protects.",
+                    "Move it, and set data-key.");
         }
         try {
             if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-                found.add("key-copy", PROBLEM, "Every user of the machine may read the key file.", "Run 'chmod o-r " + file + "'.");
+                found.add(
+                        "key-copy",
+                        PROBLEM,
+                        "Every user of the machine may read the key file.",
+                        "Run 'chmod o-r " + file + "'.");
             }
             String digest = Hashing.sha256().hashBytes(Files.readAllBytes(file)).toString();
             found.add(
                     "key-copy",
                     UNCHECKED,
                     "Without a copy of " + file + ", no backup can be restored after the loss of this machine.",
-                    "Keep a copy apart from the backups. Its sha256sum begins with " + digest.substring(0, DIGEST_LENGTH) + ".");
+                    "Keep a copy apart from the backups. Its sha256sum begins with "
+                            + digest.substring(0, DIGEST_LENGTH) + ".");
         } catch (IOException e) {
-            found.add("key-copy", PROBLEM, "The key file " + file + " cannot be read.", "Put it back before the server stops.");
+            found.add(
+                    "key-copy",
+                    PROBLEM,
+                    "The key file " + file + " cannot be read.",
+                    "Put it back before the server stops.");
         }
     }
 

@@ -53,7 +53,11 @@ final class Diagnosis {
                         fault.text(),
                         advice.getOrDefault(fault.id().type(), "")));
         if (faults.raised.size() > ALARMS_MAX) {
-            add(check, Status.WARNING, "There are " + (faults.raised.size() - ALARMS_MAX) + " more faults.", "Run 'trimtab alarms'.");
+            add(
+                    check,
+                    Status.WARNING,
+                    "There are " + (faults.raised.size() - ALARMS_MAX) + " more faults.",
+                    "Run 'trimtab alarms'.");
         } else if (faults.raised.isEmpty()) {
             ok(check, allWell);
         }

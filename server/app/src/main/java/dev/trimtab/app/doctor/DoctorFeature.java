@@ -1,28 +1,20 @@
 package dev.trimtab.app.doctor;
 
-import dev.trimtab.model.TargetId;
-
-import dev.trimtab.core.authz.Action;
-
-import dev.trimtab.engine.failure.Failure;
-
-import dev.trimtab.contract.doctor.DoctorFindingDto;
-
-import dev.trimtab.contract.doctor.DoctorApi;
-
-import dev.trimtab.contract.doctor.DiagnosisDto;
-
-import dev.trimtab.api.rest.call.Call;
-
-import dev.trimtab.api.rest.RestApi;
-
-import dev.trimtab.model.Path;
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.contract.doctor.DiagnosisDto;
+import dev.trimtab.contract.doctor.DoctorApi;
+import dev.trimtab.contract.doctor.DoctorFindingDto;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +40,8 @@ public record DoctorFeature(Platform platform, ServerConfig config, AlarmSource 
 
     private DiagnosisDto check(Call<?> call) {
         return new DiagnosisDto(diagnose(call, callersTime(call)).stream()
-                .map(one -> new DoctorFindingDto(one.check(), Ascii.toLowerCase(one.status().name()), one.text())
+                .map(one -> new DoctorFindingDto(
+                                one.check(), Ascii.toLowerCase(one.status().name()), one.text())
                         .withRemedy(Strings.emptyToNull(one.remedy())))
                 .toList());
     }
@@ -59,12 +52,16 @@ public record DoctorFeature(Platform platform, ServerConfig config, AlarmSource 
                     .filter(text -> !text.isEmpty())
                     .map(text -> OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException _) {
-            throw new Failure.Malformed(Path.ROOT, "query parameter 'time' is no time such as 2027-01-01T12:00:00Z").asException();
+            throw new Failure.Malformed(Path.ROOT, "query parameter 'time' is no time such as 2027-01-01T12:00:00Z")
+                    .asException();
         }
     }
 
     private List<Diagnosis.Result> diagnose(Call<?> call, Optional<Instant> callersTime) {
-        if (!platform.kernel().authorizer().decide(call.principal(), Action.ADMIN, TargetId.SYSTEM).allows(Path.ROOT)) {
+        if (!platform.kernel()
+                .authorizer()
+                .decide(call.principal(), Action.ADMIN, TargetId.SYSTEM)
+                .allows(Path.ROOT)) {
             throw new Failure.Denied(call.principal().subject() + " may not check the server").asException();
         }
         try {

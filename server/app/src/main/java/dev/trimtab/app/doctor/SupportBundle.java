@@ -1,24 +1,16 @@
 package dev.trimtab.app.doctor;
 
-import dev.trimtab.feature.alarms.source.BackendAlarms;
-
-import dev.trimtab.core.read.DataNode;
-
-import dev.trimtab.core.target.Selector;
-
-import dev.trimtab.core.feed.Targets;
-
-import dev.trimtab.engine.validation.ServedModel;
-
-import dev.trimtab.cluster.status.ClusterStatus;
-
-import dev.trimtab.core.runtime.controller.ControllerStatus;
-
-import dev.trimtab.core.target.TargetSettings;
-
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.runtime.controller.ControllerStatus;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.instruments.RecentLog;
 import dev.trimtab.store.version.Versions;
 import java.io.IOException;
@@ -44,8 +36,8 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
     /** People also name targets and loops after IMSIs, ICCIDs and phone numbers. The decimals of a metric's value are no such name. */
     private static final Pattern SUBSCRIBER = Pattern.compile("(?<![0-9])(?<! [0-9]{1,7}\\.)[0-9]{10,}");
 
-    private static final List<String> STATE_LEAVES =
-            List.of("connection", "sync", "cause", "intended-revision", "applied-revision", "last-contact", "unsaved-cause");
+    private static final List<String> STATE_LEAVES = List.of(
+            "connection", "sync", "cause", "intended-revision", "applied-revision", "last-contact", "unsaved-cause");
 
     void writeTo(OutputStream out) throws IOException {
         try (var zip = new ZipOutputStream(out)) {
@@ -53,10 +45,19 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
             add(zip, "doctor.txt", findings.stream().map(one -> one.status() + " " + one.check()));
             add(zip, "settings.txt", config.shown().stream());
             add(zip, "targets.txt", targets());
-            add(zip, "controllers.txt", platform.base().supervisor().status().stream().map(SupportBundle::line));
-            add(zip, "members.txt", platform.base().cluster().get().nodes().stream().map(SupportBundle::line));
+            add(
+                    zip,
+                    "controllers.txt",
+                    platform.base().supervisor().status().stream().map(SupportBundle::line));
+            add(
+                    zip,
+                    "members.txt",
+                    platform.base().cluster().get().nodes().stream().map(SupportBundle::line));
             add(zip, "log.txt", RecentLog.lines().stream());
-            add(zip, "metrics.txt", new String(platform.base().instruments().metrics().scrape(), StandardCharsets.UTF_8).lines());
+            add(
+                    zip,
+                    "metrics.txt",
+                    new String(platform.base().instruments().metrics().scrape(), StandardCharsets.UTF_8).lines());
             addThreads(zip);
         }
     }
@@ -70,15 +71,18 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
 
     private Stream<String> versions() {
         Versions all = Versions.with(
-                platform.kernel().models().all().stream().map(ServedModel::id).toList(), platform.base().adapters());
+                platform.kernel().models().all().stream().map(ServedModel::id).toList(),
+                platform.base().adapters());
         Runtime runtime = Runtime.getRuntime();
         return Stream.of(
                         Stream.of(
                                 "trimtab " + all.server(),
                                 "data format " + all.dataFormat(),
                                 "java " + Runtime.version() + " " + System.getProperty("java.vendor"),
-                                System.getProperty("os.name") + " " + System.getProperty("os.version") + " " + System.getProperty("os.arch"),
-                                runtime.availableProcessors() + " processors, " + (runtime.maxMemory() >> 20) + " MiB of heap",
+                                System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
+                                        + System.getProperty("os.arch"),
+                                runtime.availableProcessors() + " processors, " + (runtime.maxMemory() >> 20)
+                                        + " MiB of heap",
                                 "written at " + platform.kernel().clock().instant()),
                         all.models().stream().map(part -> "model " + part.name() + " " + part.version()),
                         all.adapters().stream().map(part -> "adapter " + part.name() + " " + part.version()))
@@ -89,7 +93,8 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
         Targets targets = platform.kernel().targets();
         return targets.matching(Selector.parse("*")).stream().map(target -> {
             DataNode state = BackendAlarms.status(targets, target);
-            return target + targets.settings(target).map(SupportBundle::kinds).orElse("")
+            return target
+                    + targets.settings(target).map(SupportBundle::kinds).orElse("")
                     + STATE_LEAVES.stream()
                             .filter(leaf -> state.at(leaf).exists())
                             .map(leaf -> " " + leaf + "=" + state.text(leaf))
@@ -100,18 +105,31 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
     private static String kinds(TargetSettings settings) {
         return " " + settings.model() + " "
                 + settings.backends().values().stream()
-                        .map(one -> one.adapter() != null ? one.adapter().name() : one.netconf() != null ? "netconf" : "gnmi")
+                        .map(one -> one.adapter() != null
+                                ? one.adapter().name()
+                                : one.netconf() != null ? "netconf" : "gnmi")
                         .toList();
     }
 
     private static String line(ControllerStatus status) {
         return "%s count=%d failures=%d unhealthy=%d"
-                .formatted(status.name(), status.count(), status.failures(), status.problems().size());
+                .formatted(
+                        status.name(),
+                        status.count(),
+                        status.failures(),
+                        status.problems().size());
     }
 
     private static String line(ClusterStatus.Node node) {
         return "%s %s ready=%s term=%d transaction=%d release=%s warnings=%d"
-                .formatted(node.name(), node.role(), node.ready(), node.term(), node.transaction(), node.release(), node.warnings().size());
+                .formatted(
+                        node.name(),
+                        node.role(),
+                        node.ready(),
+                        node.term(),
+                        node.transaction(),
+                        node.release(),
+                        node.warnings().size());
     }
 
     /** Only this dump has the virtual threads, and it can only be written to a file. */

@@ -316,7 +316,9 @@ public record ServerConfig(
             return values.keySet().stream()
                     .sorted()
                     .map(key -> key + " = "
-                            + (ranges.containsKey(key) || key.matches("[a-z-]+-address|log-format") ? values.get(key) : "(set)"))
+                            + (ranges.containsKey(key) || key.matches("[a-z-]+-address|log-format")
+                                    ? values.get(key)
+                                    : "(set)"))
                     .toList();
         }
 

@@ -1,14 +1,11 @@
 package dev.trimtab.app.rest;
 
-import java.util.Map;
-
-import dev.trimtab.app.start.ServerConfig;
-
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.app.FeatureList;
 import dev.trimtab.app.keys.KeysFeature;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.encryption.KeyLog;
 import dev.trimtab.southbound.UnrestoredTargets;
@@ -17,6 +14,7 @@ import dev.trimtab.store.keys.DataKeys;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -1,15 +1,12 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.model.Violation;
-
-import org.opendaylight.yangtools.yang.common.QName;
-
-import dev.trimtab.engine.schema.TreeDraft;
-
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.model.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.schema.DistinctNodeContainer;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -30,16 +27,19 @@ final class NamelessEntries {
         }
         MapEntryNode entry = firstNew(write.node(), draft.read(write.at().id()).orElse(null), isNamedByPath);
         if (entry != null) {
-            List<String> keys = entry.name().keySet().stream().map(QName::getLocalName).toList();
+            List<String> keys =
+                    entry.name().keySet().stream().map(QName::getLocalName).toList();
             String message = "a new entry of " + entry.name().getNodeType().getLocalName() + " has no name: its key "
                     + String.join(" and ", keys) + " is empty";
             throw new Failure.Invalid(
-                            write.operation().target(), List.of(new Violation(write.at().path(), "key", null, message, null)))
+                            write.operation().target(),
+                            List.of(new Violation(write.at().path(), "key", null, message, null)))
                     .asException();
         }
     }
 
-    private static @Nullable MapEntryNode firstNew(NormalizedNode written, @Nullable NormalizedNode stored, boolean isExempt) {
+    private static @Nullable MapEntryNode firstNew(
+            NormalizedNode written, @Nullable NormalizedNode stored, boolean isExempt) {
         if (stored == null
                 && !isExempt
                 && written instanceof MapEntryNode entry
@@ -49,7 +49,12 @@ final class NamelessEntries {
         if (written instanceof DistinctNodeContainer<?, ?> container) {
             for (NormalizedNode child : container.body()) {
                 MapEntryNode found = firstNew(
-                        child, stored == null ? null : NormalizedNodes.getDirectChild(stored, child.name()).orElse(null), false);
+                        child,
+                        stored == null
+                                ? null
+                                : NormalizedNodes.getDirectChild(stored, child.name())
+                                        .orElse(null),
+                        false);
                 if (found != null) {
                     return found;
                 }

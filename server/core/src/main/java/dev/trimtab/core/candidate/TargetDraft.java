@@ -170,7 +170,8 @@ public final class TargetDraft {
     }
 
     private void executeKeeping(Step step, TreeDraft draft) {
-        if (step instanceof Step.Write write && !tolerances.bringsExistingData(baseSnapshot.tree().target())) {
+        if (step instanceof Step.Write write
+                && !tolerances.bringsExistingData(baseSnapshot.tree().target())) {
             NamelessEntries.refuse(write, draft);
         }
         KeptEntries kept = step instanceof Step.Write write

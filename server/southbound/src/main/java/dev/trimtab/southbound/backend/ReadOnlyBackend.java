@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.Failure;

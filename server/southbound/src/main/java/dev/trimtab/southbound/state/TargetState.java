@@ -31,7 +31,13 @@ public final class TargetState {
 
     /** The target shows these if any backend has them. */
     private static final List<String> OF_ANY = List.of(
-            "partly-in-effect", "observe-only", "not-imported", "subscription-error", "unsaved", "unsaved-cause", "expected-back");
+            "partly-in-effect",
+            "observe-only",
+            "not-imported",
+            "subscription-error",
+            "unsaved",
+            "unsaved-cause",
+            "expected-back");
 
     private final StateReports reports;
     private final Path entry;

@@ -69,7 +69,8 @@ public final class ProviderResource {
         var ways = new LoginWaysDto(true, signIns.isPresent());
         return signIns.isEmpty()
                 ? ways
-                : ways.withBrowserAddress(here(call.ctx(), IdentityApi.LOG_IN_WITH_PROVIDER.path()).toString());
+                : ways.withBrowserAddress(here(call.ctx(), IdentityApi.LOG_IN_WITH_PROVIDER.path())
+                        .toString());
     }
 
     /** {@code GET /api/v1/oidc/login?to=PAGE}: sends the browser to the provider. */
@@ -87,7 +88,8 @@ public final class ProviderResource {
     private SignIns.Beginning beginForCommand(Context ctx, String port, String challenge) {
         int number = port.matches("[0-9]{4,5}") ? Integer.parseInt(port) : 0;
         if (number < 1024 || number > 65535 || !challenge.matches("[A-Za-z0-9_-]{43}")) {
-            throw Json.malformed("a command's login needs a 'port' of 1024 to 65535, and a 'challenge' of the method S256");
+            throw Json.malformed(
+                    "a command's login needs a 'port' of 1024 to 65535, and a 'challenge' of the method S256");
         }
         return signIns().beginForCommand(here(ctx, CALLBACK), number, challenge);
     }

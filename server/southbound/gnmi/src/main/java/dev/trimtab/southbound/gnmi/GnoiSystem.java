@@ -1,18 +1,18 @@
 package dev.trimtab.southbound.gnmi;
 
-import dev.trimtab.southbound.backend.Backend;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.grpc.StatusReason;
 import dev.trimtab.proto.gnoi.PingRequest;
 import dev.trimtab.proto.gnoi.PingResponse;
 import dev.trimtab.proto.gnoi.RebootMethod;
 import dev.trimtab.proto.gnoi.RebootRequest;
 import dev.trimtab.proto.gnoi.SystemGrpc;
-import dev.trimtab.grpc.StatusReason;
+import dev.trimtab.southbound.backend.Backend;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
