@@ -13,6 +13,7 @@ import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.identity.LoginDto;
 import dev.trimtab.contract.identity.LoginWaysDto;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -45,7 +46,7 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
         String verifier = BASE64.encodeToString(random);
         String challenge = challenge(verifier);
         var login = new CompletableFuture<LoginDto>();
-        HttpServer listener = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer listener = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         // Other programs and web pages do not know the path, so they cannot end the login.
         listener.createContext("/" + challenge, exchange -> answer(exchange, verifier, login));
         listener.start();

@@ -18,6 +18,7 @@ import io.grpc.Status.Code;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.HttpCookie;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -235,7 +236,7 @@ class KeycloakTest {
 
     /** Plays the command, with the verifier and the challenge of RFC 7636, appendix B. */
     private static List<Integer> redeemTwice() throws Exception {
-        HttpServer command = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer command = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         command.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         command.start();
         try (var browser = new Browser()) {
