@@ -54,7 +54,7 @@ value:
                           | [(.former - [.provisioned.labels[].name])[] | {target: $lifecycle, delete: ($there + "/" + entry("label"; {name: .}))}]
                           + [{target: $lifecycle, update: $there, value: ({"label": .provisioned.labels, provisioned: {target, site, cluster}}
                               + (if .registered.method == "fleet" then {} else
-                                  .provisioned.server | {"api-server": .url, credentials} | with_entries(select(.value != null)) end))}] }
+                                  .provisioned.server | {"api-server": .url, credentials, proxy} | with_entries(select(.value != null)) end))}] }
                       output: {as: '$input + {transaction}'}
                   - checkWritten:
                       if: .isCalled and (has("transaction") | not)

@@ -47,7 +47,7 @@ public interface Authorizer {
             Principal principal,
             TargetId target,
             SchemaNode root) {
-        // The secrets of the server itself are credentials, which no role reads back (ADR 97).
+        // The secrets of the server itself are credentials, which no role reads back (ADR 31).
         if (target.equals(TargetId.SYSTEM)) {
             return decision.visibility(PolicyDecision.NOTHING);
         }

@@ -1,4 +1,4 @@
-/** Change requests: change sets that wait for reviewers. See ADR 88. */
+/** Change requests: change sets that wait for reviewers. See ADR 79. */
 @NullMarked
 package dev.trimtab.reviews.changerequest;
 
