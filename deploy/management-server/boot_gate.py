@@ -78,14 +78,22 @@ class Site:
 
     def call(self, machine: str, action: str, body: dict[str, str]) -> dict[str, str]:
         path = quote(f"/site[name={self.name}]/device[name={machine}]/installation/{action}")
+        return self.send(f"actions?path={path}", json.dumps(body).encode(), TIMEOUT_SECONDS)
+
+    def require_installing(self, machine: str) -> None:
+        path = quote(f"/site[name={self.name}]/device[name={machine}]/installation")
+        if self.send(f"data?content=state&path={path}", None, ONIE_WAIT_SECONDS).get("status") != "installing":
+            raise RefusedError(f"the installation of {machine} has ended")
+
+    def send(self, resource: str, body: bytes | None, timeout: int) -> dict[str, str]:
         request = Request(
-            f"{self.url.rstrip('/')}/api/v1/targets/{self.target}/actions?path={path}",
-            json.dumps(body).encode(),
+            f"{self.url.rstrip('/')}/api/v1/targets/{self.target}/{resource}",
+            body,
             {"Content-Type": "application/json", "Accept": "application/json"},
         )
         request.add_unredirected_header("Authorization", f"Bearer {self.token_file.read_text().strip()}")
         try:
-            with CALLS, urlopen(request, timeout=TIMEOUT_SECONDS) as answer:
+            with CALLS, urlopen(request, timeout=timeout) as answer:
                 return dict(json.loads(answer.read(ANSWER_BYTES_MAX)))
         except HTTPError as error:
             if error.code >= 500:
@@ -94,7 +102,10 @@ class Site:
 
 
 class OnieClaims:
-    """ONIE hangs up after three silent seconds. So a late answer is kept for its next try, and given once."""
+    """ONIE hangs up after three silent seconds. So a late answer is kept for its next try.
+
+    The answer is given once, and only if the installation has not been cancelled meanwhile.
+    """
 
     def __init__(self, site: Site) -> None:
         self.site = site
@@ -105,15 +116,25 @@ class OnieClaims:
     def claim(self, mac: str) -> Machine:
         name = self.site.find("onie", mac).name
         with self.lock:
-            if name not in self.open or self.open[name][1] < monotonic():
+            is_kept = name in self.open and self.open[name][1] >= monotonic()
+            if not is_kept:
                 self.open[name] = self.threads.submit(self.site.claim, "onie", mac), monotonic() + ONIE_KEEP_SECONDS
             pending = self.open[name]
-        wait([pending[0]], ONIE_WAIT_SECONDS)
-        with self.lock:
-            if not pending[0].done() or self.open.get(name) is not pending:
-                raise TimeoutError(f"{name} gets Trimtab's answer at its next try")
-            del self.open[name]
+        if not wait([pending[0]], 0 if is_kept else ONIE_WAIT_SECONDS).done:
+            raise TimeoutError(f"{name} gets Trimtab's answer at its next try")
+        try:
+            if is_kept and not pending[0].exception():
+                self.site.require_installing(name)
+        except RefusedError:
+            self.take(name, pending)
+            raise
+        if not self.take(name, pending):
+            raise RefusedError(f"another request of {name} has got the answer")
         return pending[0].result()[0]
+
+    def take(self, name: str, pending: object) -> bool:
+        with self.lock:
+            return self.open.get(name) is pending and bool(self.open.pop(name))
 
 
 class Gate(BaseHTTPRequestHandler):

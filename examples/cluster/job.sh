@@ -13,7 +13,7 @@ fail() { echo "job.sh: $1" >&2 && exit 1; }
 for name in "${SITE:-}" "${CLUSTER:-}"; do
     [[ $name =~ ^[a-z0-9][a-z0-9-]{0,62}$ ]] || fail "SITE and CLUSTER must be names, but one is '$name'"
 done
-state=$(cd "$2" && pwd)/$CLUSTER.tfstate
+state=$(cd "$2" && pwd)/$SITE.$CLUSTER.tfstate
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -27,12 +27,19 @@ export TF_INPUT=0 TF_IN_AUTOMATION=1 TF_CLI_ARGS=-no-color
 
 tofu init "-backend-config=path=$state"
 tofu plan -lock-timeout=1h -out=plan
-# A node whose installation has failed is "tainted", and may be tried again.
-changed=$(tofu show -json plan | python3 -c 'import json, sys
-print(*(one["address"] for one in json.load(sys.stdin)["resource_changes"]
-        if "delete" in one["change"]["actions"] and one.get("action_reason") != "replace_because_tainted"))')
-[ -z "$changed" ] || fail "this job only adds nodes, but the plan changes or removes $changed"
+removed=$(tofu show -json plan | python3 -c 'import json, sys
+print(*(one["index"] for one in json.load(sys.stdin)["resource_changes"] if one["change"]["actions"] == ["delete"]))')
+[ -z "$removed" ] || fail "this job only adds nodes, but the plan removes $removed, or changes its roles"
+
+# Credentials are never replaced: they may be those of another cluster with this name.
+export CREDENTIALS=$CLUSTER
+trimtab get "${@:3}" --target system "/system/credentials/credential[name=$CLUSTER]/name" >/dev/null 2>"$work/error" || {
+    grep -q 'has no\|does not exist' "$work/error" || fail "$(<"$work/error")"
+    CREDENTIALS=''
+}
 tofu apply -parallelism=1 plan # etcd takes one new member at a time
 
-LOGIN=$(tofu output -raw login) KEY=$(tofu output -raw key) "$here/node.sh" credentials "$work"
-trimtab credentials set "${@:3}" "$CLUSTER" "$work/ca.crt" "$work/token"
+if [ -z "$CREDENTIALS" ]; then
+    LOGIN=$(tofu output -raw login) KEY=$(tofu output -raw key) "$here/node.sh" credentials "$work"
+    trimtab credentials set "${@:3}" "$CLUSTER" "$work/ca.crt" "$work/token"
+fi

@@ -6,7 +6,6 @@ terraform {
 locals {
   config  = var.cluster_config
   servers = [for name, node in var.cluster_nodes : name if contains(node.roles, "etcd") && contains(node.roles, "controlplane")]
-  first   = try(local.servers[0], "")
 
   # OpenTofu drops attributes that a type lacks, and only warns of undeclared variables. So the file itself is compared with what is used here.
   # The description is a note, and the cluster's labels are for register-cluster.
@@ -28,7 +27,9 @@ locals {
   installs = { for name, node in var.cluster_nodes : name => {
     TYPE    = local.is_server[name] ? "server" : "agent"
     VERSION = local.config.k8s_version == null ? "" : local.config.k8s_version
-    HOST    = node.host
+    LOGIN   = local.logins[name].login
+    KEY     = local.logins[name].key
+    SERVERS = join("\n", [for other in local.servers : local.peers[other] if other != name])
     CONFIG = yamlencode(merge(
       {
         node-name  = name
@@ -39,7 +40,6 @@ locals {
         )
       },
       { for key, value in { node-ip = node.host } : key => value if can(cidrhost("${node.host}/32", 0)) },
-      { for key, value in { server = "https://${local.first_host}:9345" } : key => value if name != local.first },
       { for key, value in {
         tls-san                    = [node.host]
         cluster-cidr               = local.config.k8s_pod_range
@@ -54,7 +54,9 @@ locals {
       } : key => value if local.is_server[name] },
     ))
   } }
-  first_host = try(format(strcontains(var.cluster_nodes[local.first].host, ":") ? "[%s]" : "%s", var.cluster_nodes[local.first].host), "")
+  peers = { for name, node in var.cluster_nodes : name =>
+    "${format(strcontains(node.host, ":") ? "[%s]" : "%s", node.host)} ${local.logins[name].login} ${local.logins[name].key}"
+  }
 }
 
 resource "terraform_data" "checks" {
@@ -64,31 +66,32 @@ resource "terraform_data" "checks" {
       error_message = "This module would ignore ${join(", ", local.unused)}."
     }
     precondition {
-      condition     = local.first != ""
+      condition     = length(local.servers) > 0
       error_message = "The cluster ${var.cluster_name} needs a node with both roles etcd and controlplane."
     }
   }
 }
 
-resource "terraform_data" "first" {
-  for_each         = { for name, install in local.installs : name => install if name == local.first }
+# Each run visits each node, because no state can know that a machine was installed again.
+resource "terraform_data" "server" {
+  for_each         = toset(local.servers)
   depends_on       = [terraform_data.checks]
-  triggers_replace = each.value
+  triggers_replace = timestamp()
   provisioner "local-exec" {
     command     = "./node.sh install"
-    environment = merge(each.value, { LOGIN = local.logins[each.key].login, KEY = local.logins[each.key].key })
+    environment = local.installs[each.key]
   }
 }
 
-resource "terraform_data" "joining" {
-  for_each         = { for name, install in local.installs : name => install if name != local.first }
-  depends_on       = [terraform_data.first]
-  triggers_replace = each.value
+resource "terraform_data" "other" {
+  for_each         = setsubtract(keys(local.installs), local.servers)
+  depends_on       = [terraform_data.server]
+  triggers_replace = timestamp()
   provisioner "local-exec" {
     command     = "./node.sh install"
-    environment = merge(each.value, { LOGIN = local.logins[each.key].login, KEY = local.logins[each.key].key, FIRST = local.logins[local.first].login })
+    environment = local.installs[each.key]
   }
 }
 
-output "login" { value = try(local.logins[local.first].login, "") }
-output "key" { value = try(local.logins[local.first].key, "") }
+output "login" { value = try(local.logins[local.servers[0]].login, "") }
+output "key" { value = try(local.logins[local.servers[0]].key, "") }

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Works on the node LOGIN, with SSH and the key file KEY. No secret passes through OpenTofu or a command line.
 #
-#   node.sh install             installs what main.tf says in TYPE, VERSION and CONFIG; the node joins the server FIRST, if that is set
+#   node.sh install             installs what main.tf says in TYPE, VERSION and CONFIG. The node joins one of the SERVERS that has started.
+#                               If none has, it begins a cluster, unless CREDENTIALS names existing credentials.
 #   node.sh credentials FOLDER  writes the files ca.crt and token of a service account for Trimtab
 set -euo pipefail
 
@@ -10,17 +11,23 @@ as_root() { ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new ${KEY:+-i "
 
 case $1 in
     install)
-        if [ -n "${FIRST:-}" ]; then
-            CONFIG+="token: $(as_root "$FIRST" <<<'cat /var/lib/rancher/rke2/server/node-token')"
-        fi
-        { printf 'type=%q version=%q config=%q\n' "$TYPE" "$VERSION" "$CONFIG" && cat; } <<'SCRIPT' | as_root "$LOGIN"
+        join=''
+        while [ -z "$join" ] && read -r host login key && [ -n "$host" ]; do
+            token=$(KEY=$key as_root "$login" <<<'f=/var/lib/rancher/rke2/server/node-token; [ ! -e $f ] || cat $f')
+            join=${token:+$(printf 'server: https://%s:9345\ntoken: %s' "$host" "$token")}
+        done <<<"$SERVERS"
+        { printf 'type=%q version=%q config=%q join=%q taken=%q\n' "$TYPE" "$VERSION" "$CONFIG" "$join" "${CREDENTIALS:-}" && cat; } <<'SCRIPT' | as_root "$LOGIN"
 file=/etc/rancher/rke2/config.yaml
 if systemctl is-active --quiet rke2-server rke2-agent; then
-    [ "$(cat $file)" = "$(echo "$config")" ] || { echo 'RKE2 runs here already, with another configuration' >&2; exit 1; }
+    [ "$(grep -Ev '^(server|token): ' $file)" = "$(echo "$config")" ] || { echo 'RKE2 runs here already, with another configuration' >&2; exit 1; }
     exit 0
 fi
+if [ -z "$join" ] && [ -n "$taken" ]; then
+    echo "This would begin a new cluster, but Trimtab has credentials named $taken. Rename the cluster, or remove them if their cluster is gone." >&2
+    exit 1
+fi
 mkdir -p "${file%/*}"
-(umask 077 && echo "$config" >$file)
+(umask 077 && echo "$config$join" >$file)
 curl -fsSL https://get.rke2.io | INSTALL_RKE2_TYPE=$type INSTALL_RKE2_VERSION=$version sh -
 systemctl enable "rke2-$type"
 systemctl restart "rke2-$type"

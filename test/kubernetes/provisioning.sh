@@ -136,14 +136,27 @@ expect "$address" 10.77.0.
 expect "$(curl -fsS --max-time 30 "http://$address:8080/")" served
 
 step 'no further build installs again, even without its state'
-expect "$(run_job)" 'No changes'
+expect "$(run_job)" 'Apply complete'
 rm state/*
 expect "$(run_job)" '3 added'
 installed_once
 
-step 'the job refuses what it would change or ignore'
+step 'a machine that was installed again joins again, and a new server joins although its name comes first'
+rm -r "${MACHINES:?}/$worker"
+mkdir "$MACHINES"/{$worker,10.200.0.3}
+trimtab set -t sites '/site[name=berlin]' '{
+  "virtual-machine": [{"name": "added", "deployment": "production", "interface": [{"name": "eth0", "address": [{"prefix": "mgmt", "ip": "10.200.0.3"}]}]}],
+  "cluster": [{"name": "lab", "node": [{"name": "added", "role": ["etcd", "controlplane"]}]}]}' --wait 300
+expect "$(run_job)" 'Apply complete'
+installed_once
+expect "$(<"$MACHINES/10.200.0.3/etc/rancher/rke2/config.yaml")" "server: https://$NODE_ADDRESS:9345"
+
+step 'the job refuses what it would change or ignore, and the credentials of another cluster'
+mkdir -p others/{"$NODE_ADDRESS",$worker,10.200.0.3}
+MACHINES=$TMPDIR/others refused 'has credentials named lab'
+trimtab delete -t sites "$cluster/node[name=added]" --yes --wait 300
+refused 'the plan removes added'
 trimtab set -t sites "$cluster/node[name=worker]/label[name=rack]/value" three --wait 300
-refused 'changes or removes terraform_data.joining["worker"]'
 rm state/*
 refused 'RKE2 runs here already'
 git clone --quiet sites.git edited

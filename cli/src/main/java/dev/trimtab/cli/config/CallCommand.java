@@ -86,6 +86,11 @@ public final class CallCommand {
                 print(output, send.apply(confirmed.set(CONFIRMATION, first.get(CONFIRMATION))));
             } else {
                 print(output, first);
+                if (asks) {
+                    terminal.err()
+                            .println(
+                                    "trimtab: nothing was done yet; repeat the call with this confirmation in its input");
+                }
             }
             return ExitCode.OK;
         });

@@ -91,6 +91,8 @@ class DoctorTest {
     void eachFaultIsFoundWithItsRemedyAndIsGoneAfterIt() throws IOException {
         Path key = folder.resolve("data.key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+        Path copy = Files.copy(
+                key, Files.createDirectories(folder.resolve("planted-folder")).resolve("spare"));
         ok("PUT", SYSTEM + "/passwords", "{'weak': 'warn'}");
         ok("PUT", SYSTEM + "/proxies/proxy/site", "{'url': 'socks5://127.0.0.1:1'}");
         ok(
@@ -100,7 +102,8 @@ class DoctorTest {
 
         List<String> found = findings(Instant.now().minus(Duration.ofHours(1)));
 
-        assertThat(found.getFirst()).startsWith("problem key-copy").contains("chmod o-r " + key);
+        assertThat(found.getFirst()).startsWith("problem key-copy").contains(copy + " is the key");
+        assertFound(found, "problem key-copy", "chmod o-r " + key);
         assertFound(
                 found,
                 "unchecked key-copy",
@@ -114,6 +117,7 @@ class DoctorTest {
         assertFound(found, "ok certificates", "No certificate");
 
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        Files.delete(copy);
         ok("PUT", SYSTEM + "/passwords", "{'weak': 'refuse'}");
         ok("DELETE", "/api/v1/targets/plain", "");
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -78,6 +79,22 @@ class HttpsTest {
 
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(answer.version()).isEqualTo(version);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void serverKnowsTheAddressThatItWasCalledAt(HttpClient.Version version) throws Exception {
+        String here = "https://" + request("/").build().uri().getAuthority();
+        try (HttpClient client = client(version)) {
+            for (String origin : List.of(here, "https://other.example.org")) {
+                var logout = request("/api/v1/logout").header("Origin", origin).POST(BodyPublishers.noBody());
+
+                int status =
+                        client.send(logout.build(), BodyHandlers.discarding()).statusCode();
+
+                assertThat(status == 403).as("%s gets %d", origin, status).isEqualTo(!origin.equals(here));
+            }
         }
     }
 

@@ -21,7 +21,7 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
 
     /** Fewer keys than the log has. Paths can have secret keys, and no outsider needs the names of people or the addresses of systems. */
     private static final Set<String> KEYS = Set.of("""
-            adapter byte bytes controller count differences edge failures index kind leaves member model ms port processor-percent
+            adapter alarm byte bytes controller count differences edge failures index kind leaves member model ms port processor-percent
             processors reference revision segment stage target term transaction version workflow""".split("\\s+"));
 
     private final EvictingQueue<String> lines = EvictingQueue.create(LINES_MAX);

@@ -62,7 +62,8 @@ final class ProviderClient {
         private final String code;
 
         RefusedException(ErrorObject error) {
-            super("the identity provider refuses the sign-in: " + error.getCode() + ": " + error.getDescription());
+            super("the identity provider refuses the sign-in: " + error.getCode()
+                    + (error.getDescription() == null ? "" : ": " + error.getDescription()));
             this.code = String.valueOf(error.getCode());
         }
 

@@ -19,11 +19,13 @@ import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.backup.BackupSchedule;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,9 +44,9 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
         devices(found);
         passwords(found);
         backups(found);
-        keyCopy(found);
         alarmRoutes(found);
         found.ask(keyFiles, "key-file", "The key file opens the data.");
+        keyCopy(found);
         found.ask(
                 new ModelAlarms(platform.kernel().models()), "secrets", "No model has known passwords without a mark.");
         found.ask(
@@ -189,16 +191,16 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     /** The server cannot know of a copy, so it gives what a copy can be compared with. */
     private void keyCopy(Diagnosis found) {
         Path file = config.dataKey().path();
-        if (config.backups()
-                .filter(backups -> file.startsWith(backups.folder()))
-                .isPresent()) {
-            found.add(
-                    "key-copy",
-                    PROBLEM,
-                    "The key file is in the folder of the backups that it protects.",
-                    "Move it, and set data-key.");
-        }
         try {
+            byte[] key = Files.readAllBytes(file);
+            config.backups()
+                    .map(BackupSchedule::folder)
+                    .flatMap(folder -> file.startsWith(folder) ? Optional.of(file) : copyIn(folder, key))
+                    .ifPresent(copy -> found.add(
+                            "key-copy",
+                            PROBLEM,
+                            copy + " is the key, and lies among the backups that it protects.",
+                            copy.equals(file) ? "Move it, and set data-key." : "Move it to another place."));
             if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
                 found.add(
                         "key-copy",
@@ -206,7 +208,10 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
                         "Every user of the machine may read the key file.",
                         "Run 'chmod o-r " + file + "'.");
             }
-            String digest = Hashing.sha256().hashBytes(Files.readAllBytes(file)).toString();
+            if (!found.isOk("key-file")) {
+                return; // Nobody should keep a copy of a wrong file.
+            }
+            String digest = Hashing.sha256().hashBytes(key).toString();
             found.add(
                     "key-copy",
                     UNCHECKED,
@@ -222,13 +227,26 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
         }
     }
 
+    private static Optional<Path> copyIn(Path folder, byte[] key) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, Files::isRegularFile)) {
+            for (Path file : files) {
+                if (Files.size(file) == key.length && Arrays.equals(Files.readAllBytes(file), key)) {
+                    return Optional.of(file);
+                }
+            }
+        } catch (IOException _) {
+            // The check of the backups reports a folder that cannot be used.
+        }
+        return Optional.empty();
+    }
+
     private void alarmRoutes(Diagnosis found) {
         if (system(Content.CONFIG).at("alarms").entries("route").isEmpty()) {
             found.add(
                     "alarm-routes",
                     WARNING,
                     "No route sends alarms to anybody.",
-                    "Add one under /system/alarms/route, or load deploy/monitoring/alerts.yaml into Prometheus.");
+                    "Add one under /system/alarms/route.");
         } else {
             found.ok("alarm-routes", "A route sends alarms.");
         }

@@ -63,6 +63,10 @@ final class Diagnosis {
         }
     }
 
+    boolean isOk(String check) {
+        return results.stream().anyMatch(one -> one.check().equals(check) && one.status() == Status.OK);
+    }
+
     List<Result> results() {
         return results.stream().sorted(Comparator.comparing(Result::status)).toList();
     }

@@ -24,7 +24,7 @@ public record CertificateFiles(Map<String, Path> files) {
     static CertificateFiles among(Map<String, String> settings) {
         Map<String, Path> files = new TreeMap<>();
         settings.forEach((key, value) -> {
-            if (key.matches("(?!cluster-)[a-z-]+-(certificate|authorities)|tls-key")) {
+            if (key.matches("(?!cluster-)[a-z0-9.-]+[-.](certificate|authorities)|tls-key")) {
                 files.put(key, Path.of(value));
             }
         });

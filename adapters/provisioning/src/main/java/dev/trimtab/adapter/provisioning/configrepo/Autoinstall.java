@@ -30,20 +30,22 @@ final class Autoinstall {
             named=$1; shift
             ports=$*
             present=$(cat /sys/class/net/*/address | grep '[1-9a-f]' | xargs)
+            shown=$(echo "$present" | sed -E 's/^(([^ ]+ ){5}).+/\\1and more/')
             while [ $# != 0 ]; do
               holder=$(cat "/sys/class/net/$1/address" 2> /dev/null) || true
               [ -n "$2$holder" ] || refuse "the machine has no port named $1. Set that port's mac-address."
-              case $present in *"$2"*) ;; *) refuse "the MAC address $2 of $1 is missing. The machine has $present." ;; esac
+              case $2:$ports in :*"$holder"*) refuse "the port named $1 has the MAC address of another port. Set the mac-address of $1." ;; esac
+              case $present in *"$2"*) ;; *) refuse "the MAC address $2 of $1 is missing. The machine has $shown." ;; esac
               case $ports in *"${2:+$holder}"*) ;; *) refuse "the name $1 is taken by the port $holder. Add that port." ;; esac
               shift 2
             done
             for disk in /sys/block/*; do
-              case ${disk##*/} in sr* | fd*) continue ;; esac
-              if [ -e "$disk/device" ] && [ "$(cat "$disk/size")" != 0 ] && [ "$(cat "$disk/hidden")" != 1 ]; then
+              if [ -e "$disk/device" ] && [ "$(cat "$disk/size")" != 0 ] && ! grep -qs 1 "$disk/hidden" "$disk/removable" "$disk/ro"; then
                 set -- "$@" "/dev/${disk##*/}"
               fi
             done
-            [ -n "$named" ] || [ $# = 1 ] || refuse "the machine has $# disks. Set its install-disk."
+            [ -n "$named$*" ] || refuse "the installer sees no fixed disk that it can write. Check the disk's controller."
+            [ -n "$named" ] || [ $# = 1 ] || refuse "the machine has $# disks. Set its install-disk to one of $*."
             disk=$(readlink -f "${named:-$1}") && [ -e "/sys/block/${disk##*/}" ] || refuse "$named is no disk. The machine has $*."
             [ "$(cat "/sys/block/${disk##*/}/ro")" != 1 ] || refuse "the disk $disk is read-only."
             [ "$(cat "/sys/block/${disk##*/}/size")" -ge 8388608 ] || refuse "the disk $disk has less than 4 GiB."

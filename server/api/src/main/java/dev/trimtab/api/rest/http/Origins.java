@@ -27,6 +27,16 @@ public final class Origins {
         this.trusted = Set.copyOf(trusted);
     }
 
+    /** Returns the host and port that a request was sent to. A request of HTTP/2 has no header Host. */
+    public static String authority(Context ctx) {
+        String host = ctx.header("Host");
+        if (host != null) {
+            return host;
+        }
+        int port = ctx.req().getServerPort();
+        return ctx.req().getServerName() + (port == (ctx.req().isSecure() ? 443 : 80) ? "" : ":" + port);
+    }
+
     /**
      * Refuses a request from another site's page.
      *
@@ -39,7 +49,7 @@ public final class Origins {
         }
         String site = ctx.header("Sec-Fetch-Site");
         boolean own = site == null
-                ? origin == null || isHost(origin, ctx.header("Host"))
+                ? origin == null || isHost(origin, authority(ctx))
                 : site.equals("same-origin") || site.equals("none");
         if (!own) {
             throw new Failure.Denied("a page of another site sent the request" + (origin == null ? "" : ": " + origin)

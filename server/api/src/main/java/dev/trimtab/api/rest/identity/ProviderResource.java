@@ -9,6 +9,7 @@ import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.oidc.SignIns;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Origins;
 import dev.trimtab.contract.identity.DeviceLoginDto;
 import dev.trimtab.contract.identity.DeviceTokenPendingDto;
 import dev.trimtab.contract.identity.DeviceTokenRequestDto;
@@ -61,7 +62,7 @@ public final class ProviderResource {
     }
 
     private URI here(Context ctx, String path) {
-        String server = outside.map(URI::toString).orElseGet(() -> ctx.scheme() + "://" + ctx.host());
+        String server = outside.map(URI::toString).orElseGet(() -> ctx.scheme() + "://" + Origins.authority(ctx));
         return URI.create(server + path);
     }
 

@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.node;
 
-import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
@@ -53,7 +53,11 @@ public record ModelRequest(
 
     private static void requireVerb(Context ctx, ResourcePath place, Verb verb) {
         if (!place.verbs().contains(verb)) {
-            ResourceRoutes.allow(ctx, place.allowed());
+            ctx.header("Allow", place.allowed());
+            String why = place.node().isKey()
+                    ? " is a key, which never changes; create or delete its entry"
+                    : place.node().config() ? " does not take " + verb : " is state, which can only be read";
+            throw ProblemException.ofStatus(405, place.node().name() + why);
         }
     }
 

@@ -40,7 +40,7 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
                 Phase.INSTALLING,
                 now,
                 now.plus(within),
-                "It got the installer at " + mac + ".",
+                "It has asked for the installer at " + mac + ".",
                 List.of(mac),
                 hash(token));
     }
@@ -84,7 +84,7 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
                 deadline,
                 phase == Phase.REQUESTED
                         ? "The request expired before the machine got the installer."
-                        : "It got the installer, and has not reported in time.");
+                        : "It has asked for the installer, and has not reported in time.");
     }
 
     boolean accepts(String token, Instant now) {

@@ -277,8 +277,8 @@ public final class AdapterHost implements AutoCloseable {
                 .orElse(AdapterAccess.NONE);
     }
 
-    /** The cache has copies of private repositories and charts. */
-    private static Path privateFolder(Path folder) throws IOException {
+    /** Creates a folder that only the server's user can open, for copies of private repositories and charts. */
+    public static Path privateFolder(Path folder) throws IOException {
         Files.createDirectories(folder);
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));

@@ -17,6 +17,7 @@ import dev.trimtab.queries.past.PastService;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.southbound.UnrestoredTargets;
 import dev.trimtab.southbound.adapter.AdapterHost;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -63,6 +64,11 @@ public record Services(
 
     /** Administrators name a repository and its credentials, so no other list limits them. */
     Remote open(GitSettings git, String pushCredentials, Path clone) {
+        try {
+            AdapterHost.privateFolder(clones);
+        } catch (IOException _) {
+            // The clone then fails too, and the repository's status says why.
+        }
         var allowed =
                 new AdapterAccess(List.of(), List.of(git.repository()), List.of(git.credentials(), pushCredentials));
         return new Remote(git, pushCredentials, AdapterHost.access(allowed, credentials, proxies), clone);

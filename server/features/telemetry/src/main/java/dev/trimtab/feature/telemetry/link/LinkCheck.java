@@ -7,7 +7,9 @@ import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -55,13 +57,48 @@ record LinkCheck(SystemSection<Link.Section> section, Models models) implements 
         List<Link> before = section.in(write.system()).links();
         return Verdict.ofSettings(section.in(write.systemAfter()).links().stream()
                 .filter(link -> !before.contains(link))
-                .flatMap(link -> link.template().problem().or(() -> misfit(link, write)).stream()
-                        .map(problem -> new Violation(entry(link), "link", null, problem, null)))
+                .flatMap(
+                        link -> link
+                                .template()
+                                .problem()
+                                .or(() -> misfit(link, write))
+                                .or(() -> unknownSite(link, before, write))
+                                .stream()
+                                .map(problem -> new Violation(entry(link), "link", null, problem, null)))
                 .toList());
     }
 
     private static Path entry(Link link) {
         return TELEMETRY.child(new PathElement("link", Map.of("name", link.name())));
+    }
+
+    /** A mistyped site would get the common server. A site that was removed later, or that this write may create, is no fault. */
+    private static Optional<String> unknownSite(Link link, List<Link> before, Write write) {
+        return link.sites().stream()
+                .filter(site -> before.stream().noneMatch(old -> old.sites().contains(site)))
+                .filter(site -> !write.parts().containsKey(site.target()))
+                .filter(site -> write.targets()
+                        .find(site.target())
+                        .filter(view -> !has(
+                                DataNode.root(view, Content.CONFIG),
+                                site.path().path().elements()))
+                        .isPresent())
+                .map(site -> "target " + site.target() + " has no " + site.path())
+                .findFirst();
+    }
+
+    /** Only list entries can be missing; a container or a list without keys stands for whatever it will hold. */
+    private static boolean has(DataNode node, List<PathElement> path) {
+        if (path.stream().allMatch(element -> element.keys().isEmpty())) {
+            return true;
+        }
+        PathElement first = path.getFirst();
+        List<DataNode> entries = node.entries(first.name());
+        return (entries.isEmpty() ? Stream.of(node.at(first.name())) : entries.stream())
+                .filter(one -> first.keys().entrySet().stream()
+                        .allMatch(key -> key.getValue().equals("*")
+                                || one.text(key.getKey()).equals(key.getValue())))
+                .anyMatch(one -> has(one, path.subList(1, path.size())));
     }
 
     private Optional<String> misfit(Link link, Write write) {
