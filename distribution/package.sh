@@ -74,7 +74,7 @@ stage() {
     fi
     rm -rf "$staged"/{docs,yang,deploy,workflow,examples,client,app/manual}
     mkdir "$staged"/{workflow,examples}
-    cp -R "$home"/{README.md,CHANGELOG.md,SECURITY.md,LICENSE,docs,yang,deploy} "$staged"
+    cp -R "$home"/{README.md,CHANGELOG.md,CONTRIBUTING.md,SECURITY.md,LICENSE,docs,yang,deploy} "$staged"
     cp -R "$home/workflow/library" "$staged/workflow"
     cp -R "$home"/examples/{cluster,services,simulated-core} "$staged/examples"
     stage_clients
