@@ -84,7 +84,7 @@ final class Catalog {
             Job.PEOPLE.declare(4, "sessions", SessionCommands::sessions).noun("session"),
             Job.PEOPLE.command(5, "policy", PolicyCommand::of),
             Job.PEOPLE.declare(6, "audit", AuditCommand::declare),
-            Job.OPERATE.declare(0, "doctor", DoctorCommand::declare),
+            Job.SEE.declare(9, "doctor", DoctorCommand::declare),
             Job.OPERATE.declare(1, "backup", BackupCommand::declare),
             Job.OPERATE.declare(2, "restore-report", RestoreReportCommand::declare),
             Job.OPERATE.declare(4, "keys", KeyCommands::keys).noun("key"),

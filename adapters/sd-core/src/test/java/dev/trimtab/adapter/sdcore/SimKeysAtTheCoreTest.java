@@ -136,7 +136,8 @@ class SimKeysAtTheCoreTest extends KeysFixture {
         assertAttaches();
         // A check that meets the restart shows the outage until the keys are there.
         assertThat(statuses)
-                .anyMatch(status -> status.startsWith("waiting sending SIM keys") || status.contains("no connections"));
+                .anyMatch(status -> status.startsWith("waiting sending SIM keys")
+                        || status.matches("unreachable .*(no connections|does not answer).*"));
     }
 
     @Test
