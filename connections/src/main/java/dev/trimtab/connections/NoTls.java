@@ -11,7 +11,7 @@ import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** For an HTTP client of plain URLs. The JDK's client insists on a context, and making a real one tries every cipher. */
+/** A TLS context for an HTTP client that only calls plain URLs. The JDK's client insists on a context, and making a real one tries every cipher. */
 public final class NoTls extends SSLContextSpi {
     private NoTls() {}
 

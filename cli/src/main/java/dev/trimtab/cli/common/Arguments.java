@@ -109,7 +109,7 @@ public class Arguments {
         return orElse(all, List.of());
     }
 
-    /** Empty if it is left out. */
+    /** Declares an option whose value is an empty string if the option is left out. */
     public Supplier<String> option(String spelling, String description) {
         return option(spelling, description, "");
     }

@@ -117,7 +117,7 @@ public final class RolloutOption extends Arguments {
                 : starter().verify(api, whole, wanted);
     }
 
-    /** Empty in a program that is built without rollouts. */
+    /** Finds no starter in a program that is built without rollouts. */
     public static Optional<Starter> findStarter() {
         return FeatureCommands.all()
                 .filter(Starter.class::isInstance)

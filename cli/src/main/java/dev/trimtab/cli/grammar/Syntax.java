@@ -38,7 +38,7 @@ public sealed class Syntax extends Arguments permits Declaration {
         };
     }
 
-    /** With the verbs. Those that are not named have only their name and description. */
+    /** Builds the command with its verbs. A verb that is not named gets only its name and description. */
     public CommandLine commandLine(Predicate<String> isNamed) {
         var command = new CommandLine(spec());
         verbs.forEach(verb ->

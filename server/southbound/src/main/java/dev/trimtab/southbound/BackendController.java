@@ -225,7 +225,7 @@ public final class BackendController implements Controller {
         return shared.holds().has(id);
     }
 
-    /** Its answer to the transaction that has led to a configuration. */
+    /** Returns the backend's answer to the transaction that has led to a configuration. */
     Optional<TargetResult> result(TargetSnapshot of) {
         return shared.outcomes()
                 .ofBackends(of.transaction(), id.target(), of.revision())

@@ -170,7 +170,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     public record ImportPreview(
             String json, List<Violation> foreign, List<Path> deleted, Notices notices, String refusal) {}
 
-    /** For those who may read and change all of the target: no reader's rules have judged what a backend has. */
+    /** Needs the right to read and change the whole target, because no read rule filters the backend's values. */
     public ImportPreview previewImport(Principal principal, TargetId target, String backend, List<Path> paths) {
         VisibleTarget visible = reads.readToChangeAll(principal, target);
         if (!visible.isWhole()) {

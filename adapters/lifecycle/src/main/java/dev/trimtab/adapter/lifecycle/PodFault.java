@@ -22,7 +22,7 @@ record PodFault(Cause cause, String text) {
     private static final Duration RUNS_AFTER_START = Duration.ofSeconds(10);
     private static final Duration RUNS_AFTER_CRASH = Duration.ofMinutes(1);
 
-    /** From the one that says least to the one that says most. */
+    /** The causes are ordered from the least to the most informative. */
     enum Cause {
         UNREADABLE,
         STARTING,

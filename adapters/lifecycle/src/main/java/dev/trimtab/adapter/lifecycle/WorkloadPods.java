@@ -36,7 +36,7 @@ record WorkloadPods(KubeClient client, Workload workload, JsonNode live) {
         }
     }
 
-    /** Of a workload whose pods Kubernetes calls ready. It reads them only if a container has no readiness probe. */
+    /** Finds a fault in pods that Kubernetes calls ready. The pods are read only if a container has no readiness probe. */
     Optional<PodFault> hiddenFault(Instant now) throws BackendException {
         if (live.at("/spec/template/spec/containers").valueStream().allMatch(one -> one.has("readinessProbe"))) {
             return Optional.empty();

@@ -31,7 +31,7 @@ final class ForeignImsis {
 
     private final CoreObjects objects;
     private final Writer writer;
-    /** By group. */
+    /** The IMSIs that are left out of each device group. */
     private final Map<ObjectKey, Set<String>> leftOut = new ConcurrentHashMap<>();
 
     /** Writes an object that the core has. */

@@ -117,7 +117,7 @@ final class SiteStates {
         }
     }
 
-    /** Of the cards that have lost their service. A session has ended only if the core says so, or if its AMF was told. */
+    /** Adds the sessions of the cards that have lost their service. A session has ended only if the core says so, or if its AMF was told. */
     private void addSessions(ConfigNode site, Map<String, JsonNode> subscribers, boolean isComplete, ArrayNode cards) {
         boolean endsSessions = endsSessions(site);
         for (ConfigNode card : site.list("sim-card", "sim-id")) {

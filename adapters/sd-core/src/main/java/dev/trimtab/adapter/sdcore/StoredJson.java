@@ -34,7 +34,7 @@ final class StoredJson {
         }
     }
 
-    /** Empty if nothing is stored. It must not be changed. */
+    /** Returns a core's stored object, or an empty one. The caller must not change it. */
     ObjectNode get(URI core) {
         return values.getOrDefault(prefix + core, JSON.createObjectNode());
     }

@@ -15,7 +15,7 @@ final class WeakHashes {
         return Boolean.getBoolean(PROPERTY) && isInCheckout(ownCode());
     }
 
-    /** Empty unless the property is set. */
+    /** Returns a warning only if the system property for weak hashes is set. */
     static Optional<String> warning() {
         if (!Boolean.getBoolean(PROPERTY)) {
             return Optional.empty();

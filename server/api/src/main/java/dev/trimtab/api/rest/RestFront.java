@@ -46,7 +46,7 @@ public final class RestFront implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RestFront.class);
 
-    /** As long as gRPC's calls get. */
+    /** At a stop, running requests get as much time as gRPC's calls. */
     private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
 
     private final GracefulHandler requests = new GracefulHandler();

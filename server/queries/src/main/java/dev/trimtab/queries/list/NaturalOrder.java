@@ -7,7 +7,7 @@ package dev.trimtab.queries.list;
 public final class NaturalOrder {
     private NaturalOrder() {}
 
-    /** As a {@link java.util.Comparator}. */
+    /** Compares two texts, with the result of a {@link java.util.Comparator}. */
     public static int compare(String left, String right) {
         int i = 0;
         int j = 0;

@@ -71,7 +71,7 @@ public interface Backend extends AutoCloseable {
         UNKNOWN
     }
 
-    /** As far as this session shows it. Does not block. */
+    /** Says how the backend saves, as far as this session shows. Does not block. */
     default Saving saving() {
         return Saving.BY_DEVICE;
     }

@@ -65,7 +65,7 @@ public final class Drivers implements AutoCloseable {
         return isAdapter() ? adapter : device;
     }
 
-    /** As far as the backend has told. Does not block. */
+    /** Says whether the backend has announced itself as an adapter. Does not block. */
     public boolean isAdapter() {
         Backend.Features features = backend.features();
         return identity.isAdapter()

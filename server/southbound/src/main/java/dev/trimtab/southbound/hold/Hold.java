@@ -136,7 +136,7 @@ public final class Hold {
                 || !(stored.location().isEmpty() || stored.location().equals(location));
     }
 
-    /** Empty if it is not held. Until {@link #begin}, the records say whether it may be. */
+    /** Returns why the backend is held, if it is. Until {@link #begin}, the stored records decide. */
     public synchronized Optional<Reason> reason() {
         return Optional.ofNullable(hasBegun ? reason : storedReason());
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a device, and tells drift from what the device itself has made of its configuration and from what others may add. */
 public final class DeviceComparison {
-    /** So few values are no configuration that somebody has forgotten to import. */
+    /** A device with so few values has no configuration that somebody has forgotten to import. */
     private static final int FEW_VALUES = 3;
 
     private final TargetSnapshot given;

@@ -130,7 +130,7 @@ public final class Replay {
         return new ReturningNodes(state, reads, intended, from);
     }
 
-    /** Of an import nothing is sent. Under the policy adopt, the values that return with its undo are, or it would be repeated at once. */
+    /** An import sends nothing. Under the policy adopt, its undo sends the restored values; otherwise the drift would be adopted again. */
     private Optional<LoggedChange> sentPart(LoggedChange change) {
         if (!change.isImportAt(state.id())) {
             return Optional.of(change);

@@ -186,7 +186,7 @@ public final class SentRevisions {
         return next;
     }
 
-    /** Its present content as a value. */
+    /** Returns an immutable copy of the sent revisions. */
     synchronized DeliveryState.Sent with(LateSets late, Instant now) {
         return new DeliveryState.Sent(confirmed(), snapshots(), late.remembered(), late.due(now), late.requests());
     }

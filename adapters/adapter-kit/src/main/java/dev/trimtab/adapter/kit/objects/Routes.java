@@ -26,7 +26,7 @@ final class Routes {
         entries.putAll(storage.read(PREFIX));
     }
 
-    /** Empty if the system has shown none. */
+    /** Returns a system's identity, or an empty string if the system has shown none. */
     String identity(URI system) {
         return entries.getOrDefault(PREFIX + system, "");
     }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Gives the entries of a list their health, by the hints of one model and the state that was reported last. For one thread. */
 public final class ListHealth {
-    /** Where common device models have their ports. The portal's page of a device knows the same. */
+    /** Matches the paths at which common device models have their ports. The portal's page of a device knows the same. */
     private static final Pattern PORTS =
             Pattern.compile("/(configur(ation|e)/)?(interfaces(-state)?/|ports/)?(interface|port)");
 
@@ -32,7 +32,7 @@ public final class ListHealth {
     private static final Comparator<Counts> BEST_LAST =
             Comparator.comparingInt(Counts::reported).thenComparingInt(Counts::total);
 
-    /** For readers who see a whole list. A view is immutable, and its counts go with it. */
+    /** Caches the counts for readers who see a whole list. A view is immutable, and its counts go with it. */
     private static final Cache<TargetView, Map<String, Counts>> COUNTED =
             CacheBuilder.newBuilder().weakKeys().build();
 
@@ -48,7 +48,7 @@ public final class ListHealth {
         /** It should work, and does not. */
         BAD,
         NEUTRAL,
-        /** It is switched off on purpose. */
+        /** The entry is switched off on purpose. */
         UNUSED
     }
 

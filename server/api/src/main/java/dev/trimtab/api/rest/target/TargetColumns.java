@@ -66,7 +66,7 @@ final class TargetColumns {
                         .get(target.value()));
     }
 
-    /** Empty if the target reports the health of no port. */
+    /** Counts the ports that are down; the result is empty if the target reports the health of no port. */
     Optional<Integer> portsDown(VisibleTarget target) {
         ListHealth.Counts counts = ports.computeIfAbsent(target.model(), model -> ListHealth.ofPorts(hints.of(model)))
                 .count(target);
@@ -74,7 +74,7 @@ final class TargetColumns {
         return counts.reported() > 0 || areAllOff ? Optional.of(counts.of(ListHealth.Tone.BAD)) : Optional.empty();
     }
 
-    /** Empty on a server that keeps no alarms. */
+    /** Counts a target's alarms; the result is empty on a server that keeps no alarms. */
     Optional<Long> alarms(TargetId target) {
         return alarms.get().map(all -> all.getOrDefault(target, 0L));
     }

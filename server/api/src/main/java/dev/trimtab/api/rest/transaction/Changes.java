@@ -258,7 +258,7 @@ public final class Changes {
         return grouped(answerOf(call, tried, options(call).forDryRun(), true));
     }
 
-    /** With groups also for a few targets. */
+    /** Adds the groups of equal edits to an answer, even if it has only a few targets. */
     ApiChangeDto grouped(ApiChangeDto answer) {
         if (answer.groups() != null) {
             return answer;

@@ -169,12 +169,12 @@ public final class EditSentences {
                 .orElse(true);
     }
 
-    /** Null for a target that the change adds. */
+    /** Returns a target's model, or null for a target that the change adds. */
     private @Nullable LoadedModel model(String target) {
         return targets.findLoaded(new TargetId(target)).map(TargetView::model).orElse(null);
     }
 
-    /** As it stands inside a sentence. */
+    /** Returns a node's name as it is written inside a sentence. */
     private String name(@Nullable LoadedModel model, Path path, boolean isPlural) {
         JsonNode hint = Optional.ofNullable(model)
                 .flatMap(one -> one.root()

@@ -73,7 +73,7 @@ public record Rollout(
     public enum Kind {
         CHANGE,
         TEMPLATE,
-        /** Its waves take those of another rollout back. Its first transactions are the other's. */
+        /** The waves undo those of another rollout. The first transactions in its list belong to that rollout. */
         UNDO
     }
 

@@ -92,7 +92,7 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                 .flatMap(instance -> verifications.unrecovered(instance).stream());
     }
 
-    /** Not each reader of a place may know the compliance rules. */
+    /** Makes the alarm for a difference. Its readers may not all know the compliance rules. */
     private static Finding finding(Verification result, Verification.Difference broken) {
         String what = switch (broken.kind()) {
             case LOGIN -> "A new login still fails";

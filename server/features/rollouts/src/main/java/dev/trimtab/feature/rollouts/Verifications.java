@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** Keeps the baseline of each running rollout, and the result of each verified transaction. Thread-safe. */
 final class Verifications {
-    /** In the context of a rollout: the transaction after whose undo something was still broken. */
+    /** This member of a rollout's context names the transaction after whose undo something was still broken. */
     static final String NOT_RECOVERED = "notRecovered";
 
     private static final int RESULTS_MAX = 5000;
@@ -53,7 +53,7 @@ final class Verifications {
         return results.find(Long.toString(transaction));
     }
 
-    /** That of the last wave that has one. */
+    /** Returns the verification of the last wave that has one. */
     Optional<Verification> of(Rollout rollout) {
         return rollout.own().reversed().stream()
                 .flatMap(index -> find(index).stream())

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerKey implements ClientInterceptor {
     private volatile String fingerprint = "";
 
-    /** Empty without TLS. */
+    /** Returns the fingerprint of the peer's key, or an empty string without TLS. */
     String fingerprint() {
         return fingerprint;
     }

@@ -34,7 +34,7 @@ public record ComplianceRule(
         return new ComplianceRule(name, selection.in(labels), path, filter, fields, devices);
     }
 
-    /** Those of some rules that a principal may read. */
+    /** Returns the rules that a principal may read. */
     static List<ComplianceRule> visibleTo(Principal reader, ReadService reads, List<ComplianceRule> rules) {
         return rules.isEmpty()
                 ? rules

@@ -38,7 +38,7 @@ public final class BackendAlarms implements AlarmSource {
     private static final AlarmType DRIFTED = new AlarmType(
             "backend-drifted",
             "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
-    /** Its qualifier is the name of a backend or of a system. */
+    /** This alarm's qualifier is the name of a backend or of a system. */
     public static final AlarmType EXCHANGED = new AlarmType(
             "backend-exchanged",
             "Check the tunnel's port, the address and the cabling. The backend is served again as soon as the right one answers.");

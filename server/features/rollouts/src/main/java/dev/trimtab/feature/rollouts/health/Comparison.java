@@ -205,7 +205,7 @@ public final class Comparison {
         return differences.stream().anyMatch(one -> one.verdict() == verdict);
     }
 
-    /** Those that count come first. */
+    /** Returns the differences, beginning with those that count as a loss. */
     List<Difference> differences() {
         return differences;
     }

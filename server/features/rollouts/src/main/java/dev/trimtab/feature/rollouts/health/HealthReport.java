@@ -119,7 +119,7 @@ public final class HealthReport {
                 .toList();
     }
 
-    /** Empty for a reader who sees none of the targets. */
+    /** Returns no report to a reader who sees none of the targets. */
     public Optional<VerificationDto> of(Verification result) {
         Map<String, VerifiedTotalDto> totals = new TreeMap<>();
         for (Total one : result.totals()) {

@@ -45,7 +45,7 @@ public record Verification(
         EXPECTED,
         SWITCHED_OFF,
         DELETED,
-        /** It is within the share that may come and go. */
+        /** The loss is within the share that may come and go. */
         TOLERATED;
 
         boolean counts() {

@@ -25,7 +25,7 @@ final class NxOs implements Profile {
         return true;
     }
 
-    /** It has no startup datastore. */
+    /** NX-OS has no startup datastore. */
     @Override
     public void save(NetconfSession session) throws IOException, RpcException {
         session.run(
