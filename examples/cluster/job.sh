@@ -32,14 +32,17 @@ print(*(one["index"] for one in json.load(sys.stdin)["resource_changes"] if one[
 [ -z "$removed" ] || fail "this job only adds nodes, but the plan removes $removed, or changes its roles"
 
 # Credentials are never replaced: they may be those of another cluster with this name.
-export CREDENTIALS=$CLUSTER
-trimtab get "${@:3}" --target system "/system/credentials/credential[name=$CLUSTER]/name" >/dev/null 2>"$work/error" || {
-    grep -q 'has no\|does not exist' "$work/error" || fail "$(<"$work/error")"
-    CREDENTIALS=''
+has_credentials() {
+    trimtab get "$@" --target system "/system/credentials/credential[name=$CLUSTER]/name" >/dev/null 2>"$work/error" && return
+    grep -q 'does not exist' "$work/error" || fail "$(<"$work/error")"
+    return 1
 }
+export CREDENTIALS=''
+! has_credentials "${@:3}" || CREDENTIALS=$CLUSTER
 tofu apply -parallelism=1 plan # etcd takes one new member at a time
 
 if [ -z "$CREDENTIALS" ]; then
     LOGIN=$(tofu output -raw login) KEY=$(tofu output -raw key) "$here/node.sh" credentials "$work"
+    ! has_credentials "${@:3}" || fail "another job has stored credentials named $CLUSTER meanwhile; rename this cluster"
     trimtab credentials set "${@:3}" "$CLUSTER" "$work/ca.crt" "$work/token"
 fi

@@ -25,7 +25,7 @@ value:
               data: .before != null and .after != null and (.before["label"] != .after["label"] or .before["api-server"] != .after["api-server"])
     input:
       from: >-
-        {target, isCalled, former: [(.before["label"] // [])[].name]}
+        {target, isCalled, hadProxy: (.before["api-server"].proxy != null), former: [(.before["label"] // [])[].name]}
         + (.path | capture("site\\[name=(?<site>[^\\]]+)\\]/cluster\\[name=(?<cluster>[^\\]]+)\\]"))
         | . + {there: ("/" + entry("cluster"; {name: .cluster}))}
     do:
@@ -52,6 +52,7 @@ value:
                         operations: >-
                           ${ .there as $there | $settings.lifecycle as $lifecycle
                           | [(.former - [.provisioned.labels[].name])[] | {target: $lifecycle, delete: ($there + "/" + entry("label"; {name: .}))}]
+                          + [select(.hadProxy and .provisioned.server.proxy == null) | {target: $lifecycle, delete: ($there + "/proxy")}]
                           + [{target: $lifecycle, update: $there, value: ({"label": .provisioned.labels, provisioned: {target, site, cluster}}
                               + (if .registered.method == "fleet" then {} else
                                   .provisioned.server | {"api-server": .url, credentials, proxy} | with_entries(select(.value != null)) end))}] }

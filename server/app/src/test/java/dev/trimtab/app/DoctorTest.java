@@ -92,7 +92,8 @@ class DoctorTest {
         Path key = folder.resolve("data.key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
         Path copy = Files.copy(
-                key, Files.createDirectories(folder.resolve("planted-folder")).resolve("spare"));
+                key,
+                Files.createDirectories(folder.resolve("planted-folder/keys")).resolve("spare"));
         ok("PUT", SYSTEM + "/passwords", "{'weak': 'warn'}");
         ok("PUT", SYSTEM + "/proxies/proxy/site", "{'url': 'socks5://127.0.0.1:1'}");
         ok(

@@ -19,21 +19,23 @@ import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.backup.BackupSchedule;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The checklist for production of {@code docs/concepts/security.md}. Faults that have an alarm are left to its source. */
 record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     private static final Duration CLOCK_SKEW_MAX = Duration.ofSeconds(30);
     private static final int NAMED_MAX = 5;
     private static final int DIGEST_LENGTH = 16;
+    private static final int COPY_DEPTH_MAX = 3;
 
     /** Blocks while the other members of a cluster are asked. */
     List<Diagnosis.Result> run(Optional<Instant> callersTime) throws InterruptedException {
@@ -228,13 +230,15 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private static Optional<Path> copyIn(Path folder, byte[] key) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, Files::isRegularFile)) {
-            for (Path file : files) {
-                if (Files.size(file) == key.length && Arrays.equals(Files.readAllBytes(file), key)) {
+        String text = new String(key, StandardCharsets.ISO_8859_1).strip();
+        try (Stream<Path> files = Files.find(
+                folder, COPY_DEPTH_MAX, (_, file) -> file.isRegularFile() && file.size() <= 2L * key.length)) {
+            for (Path file : (Iterable<Path>) files::iterator) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).strip().equals(text)) {
                     return Optional.of(file);
                 }
             }
-        } catch (IOException _) {
+        } catch (IOException | UncheckedIOException _) {
             // The check of the backups reports a folder that cannot be used.
         }
         return Optional.empty();

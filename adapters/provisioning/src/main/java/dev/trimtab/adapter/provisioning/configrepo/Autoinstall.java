@@ -30,13 +30,13 @@ final class Autoinstall {
             named=$1; shift
             ports=$*
             present=$(cat /sys/class/net/*/address | grep '[1-9a-f]' | xargs)
-            shown=$(echo "$present" | sed -E 's/^(([^ ]+ ){5}).+/\\1and more/')
+            few() { echo "$*" | sed -E 's/^(([^ ]+ ){5}).+/\\1and more/'; }
             while [ $# != 0 ]; do
               holder=$(cat "/sys/class/net/$1/address" 2> /dev/null) || true
               [ -n "$2$holder" ] || refuse "the machine has no port named $1. Set that port's mac-address."
               case $2:$ports in :*"$holder"*) refuse "the port named $1 has the MAC address of another port. Set the mac-address of $1." ;; esac
-              case $present in *"$2"*) ;; *) refuse "the MAC address $2 of $1 is missing. The machine has $shown." ;; esac
-              case $ports in *"${2:+$holder}"*) ;; *) refuse "the name $1 is taken by the port $holder. Add that port." ;; esac
+              case $present in *"$2"*) ;; *) refuse "the MAC address $2 of $1 is missing. The machine has $(few "$present")." ;; esac
+              case $ports in *"${2:+$holder}"*) ;; *) refuse "the name $1 is taken by the port $holder. Add that port, with its mac-address." ;; esac
               shift 2
             done
             for disk in /sys/block/*; do
@@ -45,8 +45,8 @@ final class Autoinstall {
               fi
             done
             [ -n "$named$*" ] || refuse "the installer sees no fixed disk that it can write. Check the disk's controller."
-            [ -n "$named" ] || [ $# = 1 ] || refuse "the machine has $# disks. Set its install-disk to one of $*."
-            disk=$(readlink -f "${named:-$1}") && [ -e "/sys/block/${disk##*/}" ] || refuse "$named is no disk. The machine has $*."
+            [ -n "$named" ] || [ $# = 1 ] || refuse "the machine has $# disks. Set its install-disk to one of $(few "$@")."
+            disk=$(readlink -f "${named:-$1}") && [ -e "/sys/block/${disk##*/}" ] || refuse "$named is no disk. The machine has $(few "$@")."
             [ "$(cat "/sys/block/${disk##*/}/ro")" != 1 ] || refuse "the disk $disk is read-only."
             [ "$(cat "/sys/block/${disk##*/}/size")" -ge 8388608 ] || refuse "the disk $disk has less than 4 GiB."
             sed -i "s|/dev/trimtab[-]disk|$disk|" /autoinstall.yaml

@@ -20,8 +20,7 @@ import java.util.function.Supplier;
 public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) implements AlarmSource {
     private static final AlarmType LOST = new AlarmType("node-lost", "Start the node again, or replace it.");
     private static final AlarmType WARNING = new AlarmType("node-warning", "Look at the node's status and its log.");
-    private static final AlarmType CERTIFICATE =
-            new AlarmType("certificate-expiring", "Renew the certificate before it ends.");
+    private static final AlarmType CERTIFICATE = new AlarmType("certificate-expiring", "Renew the certificate.");
     private static final String PAGE = "/nodes";
     /** A node that starts has to catch up first. */
     private static final Duration NOT_READY = Duration.ofMinutes(1);
