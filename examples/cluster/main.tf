@@ -76,20 +76,22 @@ resource "terraform_data" "checks" {
 resource "terraform_data" "server" {
   for_each         = toset(local.servers)
   depends_on       = [terraform_data.checks]
+  input            = local.installs[each.key]
   triggers_replace = timestamp()
   provisioner "local-exec" {
     command     = "./node.sh install"
-    environment = local.installs[each.key]
+    environment = self.input
   }
 }
 
 resource "terraform_data" "other" {
   for_each         = setsubtract(keys(local.installs), local.servers)
   depends_on       = [terraform_data.server]
+  input            = local.installs[each.key]
   triggers_replace = timestamp()
   provisioner "local-exec" {
     command     = "./node.sh install"
-    environment = local.installs[each.key]
+    environment = self.input
   }
 }
 
