@@ -11,9 +11,9 @@ as_root() { ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new ${KEY:+-i "
 
 case $1 in
     install)
-        join=''
-        while [ -z "$join" ] && read -r host login key && [ -n "$host" ]; do
-            token=$(KEY=$key as_root "$login" <<<'f=/var/lib/rancher/rke2/server/node-token; [ ! -e $f ] || cat $f')
+        join='' token_file=/var/lib/rancher/rke2/server/node-token
+        while [ -z "$join" ] && read -r host account key && [ -n "$host" ]; do
+            token=$(KEY=$key as_root "$account" <<<"[ ! -e $token_file ] || cat $token_file")
             join=${token:+$(printf 'server: https://%s:9345\ntoken: %s' "$host" "$token")}
         done <<<"$SERVERS"
         { printf 'type=%q version=%q config=%q join=%q taken=%q\n' "$TYPE" "$VERSION" "$CONFIG" "$join" "${CREDENTIALS:-}" && cat; } <<'SCRIPT' | as_root "$LOGIN"

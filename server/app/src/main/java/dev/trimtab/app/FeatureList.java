@@ -4,10 +4,14 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.doctor.DoctorFeature;
+import dev.trimtab.app.doctor.ServerParts;
 import dev.trimtab.app.keys.KeyFileAlarms;
 import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.feature.alarms.AlarmsFeature;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.feature.alarms.source.ModelAlarms;
+import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
@@ -54,7 +58,7 @@ public final class FeatureList {
                         () -> Stream.concat(Stream.of(p.base().identities().signingKey()), p.features().keys().stream())
                                 .toList(),
                         keys),
-                p -> new DoctorFeature(p, config, new KeyFileAlarms(keys.data())),
+                p -> new DoctorFeature(parts(p, config, new KeyFileAlarms(keys.data()))),
                 p -> new ServicesFeature(p.kernel(), p.ownership()),
                 p -> new GitOpsFeature(
                         p.kernel(),
@@ -106,5 +110,26 @@ public final class FeatureList {
                         p.features()::alarms,
                         () -> ServerAlarms.Disk.of(data.toFile()),
                         access));
+    }
+
+    private static ServerParts parts(Platform p, ServerConfig config, KeyFileAlarms keyFiles) {
+        return new ServerParts(
+                config,
+                p.kernel(),
+                p.base().identities().people(),
+                p.base().supervisor(),
+                p.base().cluster(),
+                p.base().adapters(),
+                target -> BackendAlarms.status(p.kernel().targets(), target),
+                () -> p.base().instruments().metrics().scrape(),
+                new ServerParts.Alarms(
+                        keyFiles,
+                        () -> new ModelAlarms(p.kernel().models()),
+                        () -> new ServerAlarms(
+                                p.kernel(),
+                                p.base().supervisor(),
+                                p.workflows(),
+                                () -> ServerAlarms.Disk.of(config.data().toFile())),
+                        () -> new NodeAlarms(p.base().cluster(), p.kernel().clock())));
     }
 }

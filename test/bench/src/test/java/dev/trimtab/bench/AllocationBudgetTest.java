@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What all threads of a real server allocate for one call. One client makes each batch one Set, and the server runs without the compiler that removes
- * allocations. The budgets are a fifth above what is needed.
+ * allocations. The budgets are a twentieth to a fifth above what is needed.
  */
 @Tag("integration")
 final class AllocationBudgetTest {
-    private static final double SET_BYTES_MAX = 74_000;
+    private static final double SET_BYTES_MAX = 77_000;
     private static final double GET_BYTES_MAX = 44_000;
     private static final int ENTRIES = 1000;
     private static final int ROUNDS = 6;

@@ -5,17 +5,12 @@ import static dev.trimtab.app.doctor.Diagnosis.Status.UNCHECKED;
 import static dev.trimtab.app.doctor.Diagnosis.Status.WARNING;
 
 import com.google.common.hash.Hashing;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.schema.Content;
-import dev.trimtab.feature.alarms.source.ModelAlarms;
-import dev.trimtab.feature.alarms.source.NodeAlarms;
-import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.backup.BackupSchedule;
 import java.io.IOException;
@@ -31,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The checklist for production of {@code docs/concepts/security.md}. Faults that have an alarm are left to its source. */
-record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
+record Checklist(ServerParts parts) {
     private static final Duration CLOCK_SKEW_MAX = Duration.ofSeconds(30);
     private static final int NAMED_MAX = 5;
     private static final int DIGEST_LENGTH = 16;
@@ -47,28 +42,23 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
         passwords(found);
         backups(found);
         alarmRoutes(found);
-        found.ask(keyFiles, "key-file", "The key file opens the data.");
+        found.ask(parts.alarms().keyFiles(), "key-file", "The key file opens the data.");
         keyCopy(found);
+        found.ask(parts.alarms().models().get(), "secrets", "No model has known passwords without a mark.");
         found.ask(
-                new ModelAlarms(platform.kernel().models()), "secrets", "No model has known passwords without a mark.");
-        found.ask(
-                new ServerAlarms(
-                        platform.kernel(),
-                        platform.base().supervisor(),
-                        platform.workflows(),
-                        () -> ServerAlarms.Disk.of(config.data().toFile())),
+                parts.alarms().server().get(),
                 "server",
                 "The disk and the memory have room, and no background work fails.");
         found.ask(
-                new NodeAlarms(platform.base().cluster(), platform.kernel().clock()),
-                config.cluster().isPresent() ? "members" : "certificates",
-                (config.cluster().isPresent() ? "All members are ready, and their clocks agree. " : "")
+                parts.alarms().nodes().get(),
+                parts.config().cluster().isPresent() ? "members" : "certificates",
+                (parts.config().cluster().isPresent() ? "All members are ready, and their clocks agree. " : "")
                         + "No certificate is about to expire.");
         return found.results();
     }
 
     private void clock(Instant callers, Diagnosis found) {
-        Duration skew = Duration.between(callers, platform.kernel().clock().instant());
+        Duration skew = Duration.between(callers, parts.kernel().clock().instant());
         if (skew.abs().compareTo(CLOCK_SKEW_MAX) <= 0) {
             found.ok("clock", "The server's clock agrees with yours.");
         } else {
@@ -82,9 +72,10 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private void tls(Diagnosis found) {
-        if (config.tls().isPresent()) {
+        if (parts.config().tls().isPresent()) {
             found.ok("tls", "REST and gNMI use TLS.");
-        } else if (config.http()
+        } else if (parts.config()
+                .http()
                 .url()
                 .filter(url -> "https".equals(url.getScheme()))
                 .isPresent()) {
@@ -99,19 +90,19 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private void metricsPort(Diagnosis found) {
-        if (config.telemetry().metricsPort() > 0
-                && !ServerConfig.isLoopback(config.telemetry().metricsAddress())) {
+        if (parts.config().telemetry().metricsPort() > 0
+                && !ServerConfig.isLoopback(parts.config().telemetry().metricsAddress())) {
             found.add(
                     "metrics-port",
                     UNCHECKED,
-                    "The port " + config.telemetry().metricsPort()
+                    "The port " + parts.config().telemetry().metricsPort()
                             + " shows the names of targets, without TLS or a login.",
                     "Check that a firewall or a network policy lets only Prometheus reach it.");
         }
     }
 
     private void devices(Diagnosis found) {
-        Targets targets = platform.kernel().targets();
+        Targets targets = parts.kernel().targets();
         List<String> open = targets.matching(Selector.parse("*")).stream()
                 .filter(target -> targets.settings(target).stream()
                         .flatMap(settings -> settings.backends().values().stream())
@@ -140,7 +131,7 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private void passwords(Diagnosis found) {
-        if (platform.base().identities().people().refusesWeakPasswords()) {
+        if (parts.people().refusesWeakPasswords()) {
             found.ok("passwords", "Weak passwords are refused.");
         } else {
             found.add(
@@ -152,12 +143,12 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
     }
 
     private DataNode system(Content content) {
-        return DataNode.root(platform.kernel().targets().require(TargetId.SYSTEM), content)
+        return DataNode.root(parts.kernel().targets().require(TargetId.SYSTEM), content)
                 .at("system");
     }
 
     private void backups(Diagnosis found) {
-        Path folder = config.backups().map(BackupSchedule::folder).orElse(null);
+        Path folder = parts.config().backups().map(BackupSchedule::folder).orElse(null);
         String last = system(Content.STATE).at("backups").text("last-success");
         if (folder == null) {
             found.add(
@@ -171,7 +162,7 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
                     WARNING,
                     "No scheduled backup has succeeded yet.",
                     "See 'trimtab get -t system /system/backups'.");
-        } else if (isOnSameDisk(folder, config.data())) {
+        } else if (isOnSameDisk(folder, parts.config().data())) {
             found.add(
                     "backups",
                     WARNING,
@@ -192,10 +183,11 @@ record Checklist(Platform platform, ServerConfig config, AlarmSource keyFiles) {
 
     /** The server cannot know of a copy, so it gives what a copy can be compared with. */
     private void keyCopy(Diagnosis found) {
-        Path file = config.dataKey().path();
+        Path file = parts.config().dataKey().path();
         try {
             byte[] key = Files.readAllBytes(file);
-            config.backups()
+            parts.config()
+                    .backups()
                     .map(BackupSchedule::folder)
                     .flatMap(folder -> file.startsWith(folder) ? Optional.of(file) : copyIn(folder, key))
                     .ifPresent(copy -> found.add(

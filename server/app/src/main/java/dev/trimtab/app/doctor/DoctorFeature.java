@@ -3,15 +3,12 @@ package dev.trimtab.app.doctor;
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.contract.doctor.DiagnosisDto;
 import dev.trimtab.contract.doctor.DoctorApi;
 import dev.trimtab.contract.doctor.DoctorFindingDto;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -26,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Serves {@code /api/v1/doctor}. */
-public record DoctorFeature(Platform platform, ServerConfig config, AlarmSource keyFiles) implements Feature {
+public record DoctorFeature(ServerParts parts) implements Feature {
     @Override
     public String name() {
         return "doctor";
@@ -58,14 +55,14 @@ public record DoctorFeature(Platform platform, ServerConfig config, AlarmSource 
     }
 
     private List<Diagnosis.Result> diagnose(Call<?> call, Optional<Instant> callersTime) {
-        if (!platform.kernel()
+        if (!parts.kernel()
                 .authorizer()
                 .decide(call.principal(), Action.ADMIN, TargetId.SYSTEM)
                 .allows(Path.ROOT)) {
             throw new Failure.Denied(call.principal().subject() + " may not check the server").asException();
         }
         try {
-            return new Checklist(platform, config, keyFiles).run(callersTime);
+            return new Checklist(parts).run(callersTime);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Failure.Unavailable("the server", Duration.ofSeconds(1)).asException();
@@ -76,7 +73,7 @@ public record DoctorFeature(Platform platform, ServerConfig config, AlarmSource 
     private void bundle(Call<?> call) {
         var archive = new ByteArrayOutputStream();
         try {
-            new SupportBundle(platform, config, diagnose(call, Optional.empty())).writeTo(archive);
+            new SupportBundle(parts, diagnose(call, Optional.empty())).writeTo(archive);
         } catch (IOException e) {
             throw new UncheckedIOException("the support bundle cannot be written", e);
         }

@@ -1,8 +1,6 @@
 package dev.trimtab.app.doctor;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.DataNode;
@@ -10,7 +8,6 @@ import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.instruments.RecentLog;
 import dev.trimtab.store.version.Versions;
 import java.io.IOException;
@@ -30,7 +27,7 @@ import java.util.zip.ZipOutputStream;
  * The archive for a bug report. Each part is chosen from what cannot hold a secret: names, codes and numbers. No message of a backend, and
  * no text of an error, is among them.
  */
-record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Result> findings) {
+record SupportBundle(ServerParts parts, List<Diagnosis.Result> findings) {
     private static final int LINES_MAX = 200_000;
 
     /** People also name targets and loops after IMSIs, ICCIDs and phone numbers. The decimals of a metric's value are no such name. */
@@ -43,21 +40,12 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
         try (var zip = new ZipOutputStream(out)) {
             add(zip, "versions.txt", versions());
             add(zip, "doctor.txt", findings.stream().map(one -> one.status() + " " + one.check()));
-            add(zip, "settings.txt", config.shown().stream());
+            add(zip, "settings.txt", parts.config().shown().stream());
             add(zip, "targets.txt", targets());
-            add(
-                    zip,
-                    "controllers.txt",
-                    platform.base().supervisor().status().stream().map(SupportBundle::line));
-            add(
-                    zip,
-                    "members.txt",
-                    platform.base().cluster().get().nodes().stream().map(SupportBundle::line));
+            add(zip, "controllers.txt", parts.supervisor().status().stream().map(SupportBundle::line));
+            add(zip, "members.txt", parts.cluster().get().nodes().stream().map(SupportBundle::line));
             add(zip, "log.txt", RecentLog.lines().stream());
-            add(
-                    zip,
-                    "metrics.txt",
-                    new String(platform.base().instruments().metrics().scrape(), StandardCharsets.UTF_8).lines());
+            add(zip, "metrics.txt", new String(parts.metrics().get(), StandardCharsets.UTF_8).lines());
             addThreads(zip);
         }
     }
@@ -71,8 +59,7 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
 
     private Stream<String> versions() {
         Versions all = Versions.with(
-                platform.kernel().models().all().stream().map(ServedModel::id).toList(),
-                platform.base().adapters());
+                parts.kernel().models().all().stream().map(ServedModel::id).toList(), parts.adapters());
         Runtime runtime = Runtime.getRuntime();
         return Stream.of(
                         Stream.of(
@@ -83,16 +70,16 @@ record SupportBundle(Platform platform, ServerConfig config, List<Diagnosis.Resu
                                         + System.getProperty("os.arch"),
                                 runtime.availableProcessors() + " processors, " + (runtime.maxMemory() >> 20)
                                         + " MiB of heap",
-                                "written at " + platform.kernel().clock().instant()),
+                                "written at " + parts.kernel().clock().instant()),
                         all.models().stream().map(part -> "model " + part.name() + " " + part.version()),
                         all.adapters().stream().map(part -> "adapter " + part.name() + " " + part.version()))
                 .flatMap(lines -> lines);
     }
 
     private Stream<String> targets() {
-        Targets targets = platform.kernel().targets();
+        Targets targets = parts.kernel().targets();
         return targets.matching(Selector.parse("*")).stream().map(target -> {
-            DataNode state = BackendAlarms.status(targets, target);
+            DataNode state = parts.targetStatus().apply(target);
             return target
                     + targets.settings(target).map(SupportBundle::kinds).orElse("")
                     + STATE_LEAVES.stream()
