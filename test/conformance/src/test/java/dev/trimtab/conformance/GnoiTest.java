@@ -45,7 +45,7 @@ class GnoiTest {
     private static int targets;
 
     private VendorDevice device;
-    private String target;
+    private String target = "";
 
     @BeforeAll
     static void start() {
