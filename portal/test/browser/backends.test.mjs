@@ -39,7 +39,8 @@ it('adds the routers of a file with picked columns, and finds their model', asyn
   await page.getByLabel('Column Box').selectOption('Name');
   await page.getByLabel('Column Hall').selectOption('Label hall');
   await page.getByLabel('gNMI without TLS').check();
-  await page.getByRole('radio', { name: /^Manage everything/ }).check();
+  await page.getByRole('radio', { name: /^Manage/ }).check();
+  assert.ok(await page.getByRole('radio', { name: /^All that it has/ }).isChecked());
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await page.getByText('The model device 1.0.0 fits best').waitFor();
   await look(portal, page, 'routers from a file');
@@ -64,6 +65,10 @@ describe('a device that runs already', () => {
     await page.getByLabel('Address').fill('127.0.0.1');
     await page.getByLabel('Port').fill(device.at);
     await page.getByLabel('Encrypted').uncheck();
+    await page.getByLabel('What Trimtab may do').selectOption('observe');
+    await page.getByLabel('How much of it is ours').waitFor({ state: 'detached' });
+    await page.getByLabel('What Trimtab may do').selectOption('report');
+    await look(portal, page, 'a new target with a device');
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await commit(page);
     await page.getByRole('link', { name: 'Open switch' }).click();
@@ -77,6 +82,20 @@ describe('a device that runs already', () => {
     assert.equal(hostname, 'old-name');
   });
 
+  it('has its settings grouped by what Trimtab may do, and by what is ours', async () => {
+    const page = await portal.signedIn('targets/switch/backend');
+    await page.getByText('Send changes, and report drift').waitFor();
+    await page.getByRole('link', { name: 'Connection', exact: true }).click();
+    const form = page.locator('fieldset[data-key=connection]');
+    await form.getByRole('button', { name: /^Show \d+ more fields/ }).click();
+    await form.getByRole('heading', { name: 'Other settings' }).waitFor();
+    const order = await form.locator('h2, tt-field-row').evaluateAll(all => all.map(one => one.dataset.key?.split('/').at(-1) ?? one.textContent));
+    assert.deepEqual(order.slice(order.indexOf('What Trimtab may do'), order.indexOf('Other settings')), [
+      'What Trimtab may do', 'observe-only', 'drift', 'drift-interval', 'on-removal', 'How much of it is ours', 'exclusive', 'strict-path',
+    ]);
+    await look(portal, page, 'the settings of a backend');
+  });
+
   it('shows what somebody has changed there, and is corrected', async () => {
     await portal.request('PATCH', '/api/v1/targets/system/data?path=/system/targets/target[name=switch]/connection', { drift: 'report', 'drift-interval': 10 });
     const page = await portal.signedIn('targets/switch/backend');
@@ -84,7 +103,7 @@ describe('a device that runs already', () => {
     await device.configure('switch', '/system', { hostname: 'another-name' });
     await page.getByRole('row', { name: /Hostname another-name old-name/ }).waitFor();
     await portal.picture(page, 'a device that somebody has changed');
-    await page.getByRole('button', { name: 'Take over what is there' }).click();
+    await page.getByRole('button', { name: 'Adopt what is there' }).click();
     await page.getByRole('row', { name: /Hostname old-name another-name/ }).waitFor();
     await discard(page);
     await page.goBack();

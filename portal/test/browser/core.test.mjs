@@ -47,7 +47,7 @@ describe('an enterprise with a mobile core', () => {
     await page.getByLabel('Address').fill('127.0.0.1');
     await page.getByLabel('Port').fill(adapter.at);
     await page.getByLabel('Encrypted').uncheck();
-    await page.getByLabel('Nobody else configures it').check();
+    await page.getByLabel('How much of it is ours').selectOption('whole');
     await page.getByRole('button', { name: 'Add to changes' }).click();
     await page.getByRole('button', { name: 'Commit' }).click();
     await page.waitForURL(/history\/\d+$/);

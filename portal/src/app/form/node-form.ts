@@ -27,6 +27,12 @@ import { TemplatePicker } from './template-picker';
 /** Answers with the faults that the server found. */
 export type Save = () => Promise<Violation[]>;
 
+interface Item {
+  field?: Field;
+  choice?: Choice;
+  heading?: string;
+}
+
 /** The form of any node, drawn from its model, and beside it the same as JSON. */
 @Component({
   selector: 'tt-node-form',
@@ -146,7 +152,7 @@ export class NodeForm implements EntryKeeper {
     return !text[node] && !this.fields().some(({ key }) => isWithin(key, node) && (text[key] || lists[key]?.length));
   }
 
-  private drawn({ part, fields, rest, isQuiet }: Section) {
+  private drawn({ part, fields, headings, rest, isQuiet }: Section) {
     const [draft, sought] = [this.draft(), this.sought().trim().toLowerCase()];
     const isSought = (text: string) => text.toLowerCase().includes(sought);
     const isMarked = (field: Field) => this.marks().some(({ key }) => key === field.key) || this.document().contested().some(({ key }) => key === field.key);
@@ -159,7 +165,7 @@ export class NodeForm implements EntryKeeper {
       isHidden: this.isHidden(part.key) || (!!sought && !all.length && !isSought(this.name(part))),
       isThere: !part.schema['x-yang-presence'] || !!draft.text[part.key],
       about: brief(part.schema.description),
-      items: this.items(part, fields, new Set(all.filter(field => !folded.includes(field)))),
+      items: headed(this.items(part, fields, new Set(all.filter(field => !folded.includes(field)))), headings),
       more: folded.length,
       summary: `${fields.length} ${fields.length === 1 ? 'field' : 'fields'}, ${set || 'none'} set`,
       isFolded: !sought && !asked.some(isMarked) && !(this.opened()[part.key] ?? (!isQuiet || set > 0)),
@@ -167,7 +173,7 @@ export class NodeForm implements EntryKeeper {
   }
 
   /** A choice stands before the first of its fields, or last if it has containers only. */
-  private items(part: Part, fields: Field[], shown: Set<Field>): { field?: Field; choice?: Choice }[] {
+  private items(part: Part, fields: Field[], shown: Set<Field>): Item[] {
     const waiting = this.choices().filter(choice => parentOf(choice.key) === part.key);
     const items = fields.flatMap(field => {
       const at = waiting.findIndex(choice => choice.members.some(member => member.key === field.key));
@@ -262,6 +268,12 @@ export class NodeForm implements EntryKeeper {
   protected was(field: Field): string {
     return isMany(field) ? String(this.before().lists[field.key]) : this.before().text[field.key];
   }
+}
+
+/** The first item under each heading gets that heading. */
+function headed(items: Item[], headings: Section['headings']): Item[] {
+  const of = (item?: Item) => item?.field && headings?.get(item.field.key);
+  return items.map((item, index) => (of(item) === of(items[index - 1]) ? item : { ...item, heading: of(item) }));
 }
 
 function isWithin(key: string, node: string): boolean {

@@ -7,6 +7,7 @@ import { Events, isAbout } from '../../api/events';
 import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
 import { Basket } from '../../api/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
+import { IDEAS, OBSERVING, POLICIES } from '../../model/ideas';
 import { child, formatPath } from '../../model/path';
 import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
@@ -37,9 +38,9 @@ const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: stri
 
 /** What the reason of a state is about. */
 const HEADINGS: Partial<Record<string, string>> = {
-  refused: 'It refuses the configuration',
+  refused: `${IDEAS.waits}: it refuses the configuration`,
   drifted: 'It differs from the configuration',
-  held: 'It gets no changes',
+  held: `${IDEAS.waits}: it is held`,
   'not-verified': 'It is not known whether it has the configuration',
 };
 
@@ -65,6 +66,8 @@ const CONSEQUENCES: Record<string, string> = {
     .main { border-color: var(--accent); }
     tt-ago { white-space: nowrap; }
     summary { cursor: pointer; }
+    dl { display: flex; flex-wrap: wrap; gap: 10px 40px; margin-bottom: 0; }
+    dd { margin: 0; overflow-wrap: anywhere; }
   `,
 })
 export class BackendPage {
@@ -72,6 +75,7 @@ export class BackendPage {
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   protected readonly words = WORDS;
+  protected readonly ideas = IDEAS;
   protected readonly headings = HEADINGS;
   protected readonly attempt = new Attempt();
   readonly target = input.required<string>();
@@ -97,7 +101,7 @@ export class BackendPage {
 
   protected readonly isNew = computed(() => this.shown()?.revision === 0);
   protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']));
-  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; protocol?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean });
+  private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; protocol?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean; 'strict-path'?: string[] });
   protected readonly isGnmiDevice = computed(() => !!this.connection().address && this.connection().protocol !== 'netconf');
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
@@ -120,6 +124,12 @@ export class BackendPage {
   protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
   protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : (this.connection().drift ?? 'correct')]);
+  protected readonly may = computed(() => (this.isObserved() ? OBSERVING : POLICIES[this.connection().drift ?? 'correct']));
+  protected readonly ours = computed(() => {
+    const { adapter, exclusive, 'strict-path': paths } = this.connection();
+    if (adapter) return 'The objects that the configuration describes';
+    return exclusive ? 'The whole device (exclusive)' : `The values that are set or imported here${paths ? `, and what others add at ${paths.join(', ')}` : ''}`;
+  });
   protected readonly pace = computed(() => {
     const seconds = this.connection()['drift-interval'] ?? 300;
     return seconds % 60 ? `every ${seconds} seconds` : seconds === 60 ? 'every minute' : `every ${seconds / 60} minutes`;
@@ -162,7 +172,7 @@ export class BackendPage {
   }
 
   /** What the backend has goes to the changes, where it is checked and committed. */
-  protected takeOver(): Promise<boolean> {
+  protected adopt(): Promise<boolean> {
     return this.attempt.run(async () => {
       const target = this.target();
       const edits = await this.api.adoption(target);

@@ -9,6 +9,7 @@ import { SYSTEM } from '../../api/targets';
 import type { Warned } from '../../model/api-types';
 import { hostsOf, unpinned } from '../../model/known-hosts';
 import { parsePath } from '../../model/path';
+import { IDEAS } from '../../model/ideas';
 import { AddElsewhere } from '../../ui/add-elsewhere';
 import { Attempt } from '../../ui/attempt';
 import { latest } from '../../ui/latest';
@@ -35,6 +36,7 @@ export class AddRouters {
   private readonly api = inject(Models);
   private readonly schemas = inject(Schemas);
   protected readonly onboarding = inject(Onboarding);
+  protected readonly ideas = IDEAS;
   protected readonly attempt = new Attempt();
   protected readonly newLogin = NEW_LOGIN;
 
@@ -153,6 +155,6 @@ export class AddRouters {
       if (plan.warnings?.length || plan['not-in-effect']?.length) return this.warnings.set(plan);
     }
     const { added, updated } = await this.devices.add(source);
-    this.done.set({ added, updated, imports: answers.mode === 'no-import' ? [] : this.routers().map(one => one.name) });
+    this.done.set({ added, updated, imports: answers.may === 'manage' && answers.ours === 'set' ? [] : this.routers().map(one => one.name) });
   }
 }

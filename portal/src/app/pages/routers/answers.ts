@@ -24,7 +24,8 @@ export const FIRST_ANSWERS = {
   model: '',
   modules: '',
   others: '',
-  mode: 'observe' as 'observe' | 'manage' | 'no-import',
+  may: 'observe' as 'observe' | 'manage',
+  ours: 'imported' as 'imported' | 'set',
 };
 
 export type Answers = typeof FIRST_ANSWERS;
@@ -47,7 +48,7 @@ function connectionOf({ protocol, credentials, profile, proxy }: Answers) {
 export function sourceOf(answers: Answers, file: File | undefined, columns: Record<string, string>): DeviceSource | undefined {
   const [model, version] = answers.model.split(' ');
   const port = answers.source === 'file' ? answers.port.trim() : '';
-  const chosen = pairs({ ...connectionOf(answers), model, version, port, 'observe-only': answers.mode === 'observe' });
+  const chosen = pairs({ ...connectionOf(answers), model, version, port, 'observe-only': answers.may === 'observe' });
   const query = { defaults: [chosen, answers.others.trim()].filter(Boolean).join(), fallbacks: 'drift=report', 'map-names': true };
   if (answers.source === 'address') {
     const address = answers.address.trim();
