@@ -71,7 +71,7 @@ options:
       - V(report) warns, and counts it as a change.
       - V(correct) sends the configuration again. It fails if the target has drifted elsewhere too, or is held.
         The module M(trimtab.control.drift) corrects or adopts a whole target.
-      - V(ignore) compares nothing. The task then fails if the target is known to have drifted anywhere.
+      - V(ignore) compares nothing. The task then fails if the target is known to have drifted at these places.
     type: str
     choices: [report, correct, ignore]
     default: report

@@ -213,6 +213,7 @@ components:
             properties:
               reason: {type: string}
               targets: {type: array, items: {type: string}}
+              stored: {type: boolean, description: 'True if the answer is complete for the stored configuration, and only the device may have more.'}
         next: {type: string, description: The `cursor` of the next page; left out on the last.}
     TargetImport:
       allOf:

@@ -23,7 +23,8 @@ public final class AskCommand {
         ask.describe(
                 "Finds the entries of many targets that match a filter, in configuration and state.",
                 "Example: trimtab ask -l region=north /interfaces/interface 'config/mtu != 9000'",
-                "The exit code is " + ExitCode.NO_VERDICT + " if a target could not be checked.");
+                "The exit code is " + ExitCode.NO_VERDICT
+                        + " if a target's configuration could not be checked, or with --devices its device.");
         var path = ask.argument("PATH", "a list; a container or / gives one row for each target");
         var filter =
                 ask.optionalArgument("FILTER", "which entries, such as 'config/mtu != 9000'; all when left out", "");

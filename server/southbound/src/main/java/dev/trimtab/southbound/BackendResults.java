@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
@@ -12,8 +13,10 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the backends' answers to transactions. Thread-safe. */
@@ -90,25 +94,44 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
     /**
      * Waits for the present revisions of the targets that a command has named and not changed.
      *
-     * @return the results that are no success: pending, refused, or different still
+     * @return the results that are no success: pending, refused, or different where the command writes
      */
     public List<TargetResult> awaitUnchanged(Principal principal, CommitResult commit, Duration wait) {
         long end = System.nanoTime() + wait.toNanos();
-        return commit.named().stream()
+        return commit.named().targets().stream()
                 .filter(target -> !commit.targets().containsKey(target) && backends.drives(target))
                 .sorted()
                 .flatMap(target -> reads.find(principal, Action.READ, target).stream())
                 .filter(target -> target.view().snapshot().transaction() > 0)
-                .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
-                .map(this::asOfNow)
-                .filter(result -> switch (result.status()) {
-                    case PENDING, REFUSED -> true;
-                    case DIFFERS ->
-                        backends.drift(result.target()).stream()
-                                .anyMatch(one -> one.drift().isEmpty() || one.count() > 0);
-                    case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
-                })
+                .flatMap(target -> Stream.of(asOfNow(awaitPresent(target, Duration.ofNanos(end - System.nanoTime()))))
+                        .filter(result -> switch (result.status()) {
+                            case PENDING, REFUSED -> true;
+                            case DIFFERS -> differsAt(target, commit.named().operations());
+                            case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
+                        }))
                 .toList();
+    }
+
+    /** Whether a backend may differ where the operations write. If none of them writes to the target, any drift counts. */
+    private boolean differsAt(VisibleTarget target, List<Operation> operations) {
+        TargetId id = target.view().snapshot().target();
+        List<Checked> found = backends.drift(id);
+        if (found.stream().noneMatch(one -> one.drift().isEmpty() || one.count() > 0)) {
+            return false;
+        }
+        List<Operation> own =
+                operations.stream().filter(one -> one.target().equals(id)).toList();
+        try {
+            return own.isEmpty()
+                    || PlaceDrift.of(
+                                    id,
+                                    new WrittenPlaces(target, own, List.of()),
+                                    BackendDrift.visible(target, found),
+                                    List.of())
+                            .hasFindings();
+        } catch (FailureException _) {
+            return true; // the target has got another model meanwhile
+        }
     }
 
     /** The last transaction may have arrived while an earlier one is refused, or before the backend has drifted. */

@@ -12,6 +12,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.json.Mask;
@@ -20,6 +21,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.driver.BackendPreview;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,28 @@ class ColleagueEditsTest {
         assertThat(previewOfUndo(stopped)).isEmpty();
         assertThat(router.result(router.undo(stopped)).message()).isEmpty();
         router.awaitState("drifted");
+    }
+
+    @Test
+    void waitAfterARepeatedChangeCountsOnlyDriftWhereItWrites() {
+        router.importAll();
+        router.set(PORT + "/mtu", "9000");
+        router.device().configure("/net/host", "\"theirs\"");
+        router.drift();
+        router.awaitState("drifted");
+
+        assertThat(awaitRepeated(update(PORT + "/mtu", "9000"))).isEmpty();
+        assertThat(awaitRepeated(update(PORT, "{'mtu': 9000}"))).isEmpty();
+        assertThat(awaitRepeated(update("/net/host", "'r1'"))).containsExactly(Status.DIFFERS);
+        assertThat(awaitRepeated(update("/net", "{'host': 'r1'}"))).containsExactly(Status.DIFFERS);
+    }
+
+    private List<Status> awaitRepeated(Operation operation) {
+        CommitResult result = router.server.commit(operation);
+        assertThat(result.index()).isZero();
+        return router.service().results().awaitUnchanged(TestServer.ADMIN, result, Duration.ofMinutes(1)).stream()
+                .map(TargetResult::status)
+                .toList();
     }
 
     @Test

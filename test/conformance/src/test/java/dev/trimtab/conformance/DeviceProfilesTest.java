@@ -346,7 +346,8 @@ class DeviceProfilesTest {
             connect(device.port(), profile(Vendor.EOS));
             String question = "/api/v1/rows?selector=*&path=/ports/port&filter=mtu!=9000";
 
-            assertThat(ok("GET", question, "").path("unchecked").toString()).contains("only what Trimtab manages");
+            assertThat(ok("GET", question, "").path("unchecked").toString())
+                    .contains("only what Trimtab manages", "\"stored\":true");
             JsonNode first = ok("GET", question + "&devices=true&limit=1", "");
             assertThat(first.findValuesAsText("mtu")).containsExactly("1500");
             assertThat(first.path("unchecked")).isEmpty();

@@ -21,7 +21,7 @@ import java.util.Set;
  * @param objections of a dry run: why the same command would not be committed as it is
  * @param hidden the targets that only the renderer changed, and of which the principal may not read all. Never shown; for waiting.
  *     Those of which they may read nothing are not in {@code targets}
- * @param named the targets that the command named, whether or not it changed them; for waiting
+ * @param named what the command named, whether or not it changed that; for waiting
  */
 public record CommitResult(
         long index,
@@ -33,7 +33,12 @@ public record CommitResult(
         List<Objection> objections,
         Map<TargetId, Revision> hidden,
         Notices notices,
-        Set<TargetId> named) {
+        Named named) {
+    /** The targets and operations of a command. */
+    public record Named(Set<TargetId> targets, List<Operation> operations) {
+        static final Named NOTHING = new Named(Set.of(), List.of());
+    }
+
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
@@ -43,7 +48,7 @@ public record CommitResult(
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of(), Notices.NONE, Set.of());
+        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of(), Notices.NONE, Named.NOTHING);
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
@@ -70,7 +75,7 @@ public record CommitResult(
         return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden, notices, named);
     }
 
-    public CommitResult withNamed(Set<TargetId> others) {
+    public CommitResult withNamed(Named others) {
         return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, notices, others);
     }
 

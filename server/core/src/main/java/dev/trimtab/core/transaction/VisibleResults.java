@@ -42,7 +42,7 @@ final class VisibleResults {
         return command.dryRun()
                 ? result.withTargets(dryRuns.of(command, result.targets()))
                         .withObjections(failures.ofObjections(command, result.objections()))
-                : result.withNamed(command.targets());
+                : result.withNamed(new CommitResult.Named(command.targets(), command.operations()));
     }
 
     CommitResult of(Principal reader, CommitResult earlier) {

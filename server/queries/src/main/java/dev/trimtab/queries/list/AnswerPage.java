@@ -1,12 +1,15 @@
 package dev.trimtab.queries.list;
 
+import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -14,6 +17,7 @@ import java.util.TreeMap;
  *
  * @param totals of all pages; only the first page has them, so that later ones need not ask every target
  * @param gaps the targets whose rows may be incomplete, by the reason. A later page has them only if it reads devices again
+ * @param gapsOfDevices those of the reasons that leave the answer complete for the stored configuration, which was asked for
  * @param next the cursor of the next page; empty on the last one
  */
 public record AnswerPage(
@@ -21,6 +25,7 @@ public record AnswerPage(
         List<Row> rows,
         Optional<Totals> totals,
         Map<String, List<TargetId>> gaps,
+        Set<String> gapsOfDevices,
         Optional<String> next) {
 
     /** One match. */
@@ -43,6 +48,7 @@ public record AnswerPage(
         }
         List<Row> rows = new ArrayList<>();
         Map<String, List<TargetId>> gaps = new TreeMap<>();
+        Set<String> gapsOfDevices = new HashSet<>();
         int count = 0;
         long bytes = 0;
         List<TargetId> byName = targets.stream()
@@ -59,6 +65,9 @@ public record AnswerPage(
             count += result.rows().size();
             if (!result.gap().isEmpty()) {
                 gaps.computeIfAbsent(result.gap(), _ -> new ArrayList<>()).add(target);
+                if (result.isGapOfData() && inquiry.from() == AnswerSource.From.STORE) {
+                    gapsOfDevices.add(result.gap());
+                }
             }
             if (rows.size() <= limit) {
                 for (Row row : rows(
@@ -77,6 +86,7 @@ public record AnswerPage(
                 page,
                 Optional.of(new Totals(targets.size() - skipped, count)).filter(_ -> cursor.isEmpty()),
                 cursor.isEmpty() || inquiry.readsDevices() ? gaps : Map.of(),
+                gapsOfDevices,
                 rows.size() > limit && limit > 0
                         ? Optional.of(
                                 page.getLast().target() + ":" + page.getLast().path())

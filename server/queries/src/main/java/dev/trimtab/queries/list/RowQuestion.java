@@ -43,8 +43,13 @@ public final class RowQuestion {
      * The matches of one target.
      *
      * @param gap why the rows may be incomplete; empty if they are complete
+     * @param isGapOfData whether the rows are complete for the data, which itself may lack something
      */
-    public record Result(List<Row> rows, String gap) {
+    public record Result(List<Row> rows, String gap, boolean isGapOfData) {
+        public Result(List<Row> rows, String gap) {
+            this(rows, gap, false);
+        }
+
         public static Result unknown(String reason) {
             return new Result(List.of(), reason);
         }
@@ -170,7 +175,7 @@ public final class RowQuestion {
         }
         Result result =
                 ask(new VisibleTarget(target.view().with(configuration), target.visibility()), data.unreadable());
-        return result.gap().isEmpty() ? new Result(result.rows(), data.gap()) : result;
+        return result.gap().isEmpty() ? new Result(result.rows(), data.gap(), true) : result;
     }
 
     /** How to get the data for one target. Any thread may call the result. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The exhaustive check of delivery to a device. See docs/concepts/delivery-check.md. */
+/** The exhaustive check of delivery to a device. See docs/contributing/delivery-check.md. */
 class DeliveryCheckTest {
     @Test
     @Tag("rare")

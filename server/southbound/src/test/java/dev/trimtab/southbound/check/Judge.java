@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges each step by the device, by the configuration and by what the user was told. It knows nothing of the planner.
- * docs/concepts/delivery-check.md has the rules, whose numbers begin each verdict. Not thread-safe.
+ * docs/contributing/delivery-check.md has the rules, whose numbers begin each verdict. Not thread-safe.
  */
 public final class Judge {
     private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");

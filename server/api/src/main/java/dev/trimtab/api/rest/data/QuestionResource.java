@@ -110,7 +110,8 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
                 .withNext(page.next().orElse(null));
         List<UncheckedTargetsDto> unchecked = each(
                 page.gaps().entrySet(),
-                gap -> new UncheckedTargetsDto(gap.getKey(), each(gap.getValue(), TargetId::value)));
+                gap -> new UncheckedTargetsDto(gap.getKey(), each(gap.getValue(), TargetId::value))
+                        .withStored(page.gapsOfDevices().contains(gap.getKey()) ? true : null));
         return page.totals()
                 .map(all -> dto.withCount(all.rows()).withTargets(all.targets()).withUnchecked(unchecked))
                 .orElse(unchecked.isEmpty() ? dto : dto.withUnchecked(unchecked));

@@ -275,15 +275,22 @@ public final class GitOps implements AutoCloseable {
         if (services.unrestored().reason(target).isEmpty()) {
             throw new Failure.FailedPrecondition("target " + target + " does not wait for a release").asException();
         }
-        if (!mayBeEmpty && LiveFiles.of(present.view().snapshot()).isEmpty()) {
+        Optional<RepositorySettings> repository =
+                services.authorities().of(target).repository();
+        boolean hasCopies = repository.isPresent()
+                || services.targets()
+                        .settings(target)
+                        .filter(settings -> !settings.backends().isEmpty())
+                        .isPresent();
+        if (!mayBeEmpty && hasCopies && LiveFiles.of(present.view().snapshot()).isEmpty()) {
             throw new Failure.FailedPrecondition(
                             "target " + target
                                     + " is empty, so its backends and its repository would lose its configuration. Apply that first, or give --empty")
                     .asException();
         }
         services.unrestored().release(target);
-        services.authorities().of(target).repository().ifPresent(repository -> {
-            var _ = controller(repository.name()).sync(false);
+        repository.ifPresent(one -> {
+            var _ = controller(one.name()).sync(false);
         });
     }
 
