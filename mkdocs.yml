@@ -122,7 +122,6 @@ nav:
       - Interfaces:
           - reference/commands.md
           - reference/rest.md
-          - reference/rest-operations.md
           - reference/gnmi.md
           - reference/refused-writes.md
           - reference/admission.md

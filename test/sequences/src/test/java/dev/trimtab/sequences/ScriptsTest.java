@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the scripts that lie beside the scenarios, with all invariants. */
 class ScriptsTest {
-    private static final Path MANUAL = Path.of(System.getProperty("trimtab.home"), "docs/reference/ownership.md");
+    private static final Path RECORD = Path.of(System.getProperty("trimtab.home"), "docs/adr/0110-services.md");
 
     @TempDir
     private Path folder;
@@ -82,7 +82,7 @@ class ScriptsTest {
     }
 
     @Test
-    void manualPrintsTheOwnershipTables() throws IOException {
+    void decisionRecordPrintsTheOwnershipTables() throws IOException {
         String owners = Stream.of(OwnerEvent.values())
                 .map(event -> row(
                         event.text(),
@@ -99,7 +99,7 @@ class ScriptsTest {
                                         : "")))
                 .collect(Collectors.joining());
 
-        assertThat(Files.readString(MANUAL)).contains(owners, values);
+        assertThat(Files.readString(RECORD)).contains(owners, values);
     }
 
     private static String row(String event, Stream<String> cells) {
