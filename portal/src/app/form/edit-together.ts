@@ -82,7 +82,7 @@ export class EditTogether {
   protected readonly how = signal<'add' | 'remove' | 'replace'>('add');
   protected readonly headers = computed(() => headersOf(this.fields()));
   protected readonly count = computed(() => (this.entries().length === 1 ? '1 entry' : `${this.entries().length} entries`));
-  /** One or none. A list, so that another field gets new controls. */
+  /** This list has one field or none, so that another field gets new controls. */
   protected readonly edited = computed(() =>
     this.fields()
       .filter(({ key }) => key === this.key())

@@ -17,7 +17,7 @@ export interface Section {
   headings?: ReadonlyMap<string, string>;
   /** The keys of those that are folded. */
   rest: ReadonlySet<string>;
-  /** Whether it begins folded as a whole. */
+  /** Whether the section begins folded as a whole. */
   isQuiet: boolean;
 }
 

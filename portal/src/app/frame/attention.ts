@@ -33,7 +33,7 @@ export class Attention {
   /** The label by which similar alarms are grouped. The browser remembers it. */
   readonly label = signal(globalThis.localStorage?.getItem(LABEL_KEY) ?? USUAL_LABEL);
 
-  /** Null if the server keeps none. */
+  /** The list is null if the server keeps no alarms. */
   readonly alarms = new Poll(
     async signal => (this.session.has('alarms') ? this.list(false, signal) : null),
     () => (this.isShown ? 2000 : 5000),

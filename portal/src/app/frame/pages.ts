@@ -13,7 +13,7 @@ import { Place } from './place';
 type Listed = Omit<MenuEntry, 'group'>;
 
 const SETTINGS_MAX = 1000;
-/** Each model that is searched is a request. */
+/** At most so many models are searched, since each takes a request. */
 const MODELS_MAX = 8;
 
 /** Without a manual, the page of the server says where to find it. */
@@ -25,7 +25,7 @@ function wordsOf(text: string): string[] {
   return text.toLowerCase().match(/[^\s()_-]+/g) ?? [];
 }
 
-/** Those that have a word beginning with each word of the text. */
+/** Returns the pages that have a word beginning with each word of the text. */
 function matching(pages: Page[], text: string): Page[] {
   const wanted = wordsOf(text);
   return pages.filter(
@@ -68,7 +68,7 @@ export class Pages {
         .map(node => pageOfSetting(SYSTEM, node));
     },
   });
-  /** Those of the target that was looked at last. */
+  /** These are the pages of the target that was looked at last. */
   readonly ofTarget = signal<Page[]>([]);
 
   /** Pages that are about no target; a new one is entered here, or in the `menu` of its feature. */

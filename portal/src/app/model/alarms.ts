@@ -42,7 +42,7 @@ export function whatOf({ type, qualifier }: Alarm): string {
   return label(withoutModule(type)) + (qualifier && qualifier !== 'default' ? `: ${qualifier}` : '');
 }
 
-/** Its resource as people speak of it, such as "acme / Site berlin". */
+/** Returns an alarm's resource as people speak of it, such as "acme / Site berlin". */
 export function whereOf(alarm: Alarm): string {
   const [path, target] = [placeOf(alarm), alarm.target];
   if (!path.length) return target === 'system' ? 'This server' : target;

@@ -6,7 +6,7 @@ export type Violation = components['schemas']['ApiViolation'];
 /** One difference that the changes make, whatever their number. */
 export type Edit = components['schemas']['Review']['edits'][number] &
   Pick<components['schemas']['ApiEdit'], 'default' | 'insert' | 'point'> & {
-    /** Of an entry: the edit of its whole list. */
+    /** The edit of an entry has the edit of its whole list here. */
     whole?: Edit;
   };
 export type Operation = components['schemas']['Operation'];

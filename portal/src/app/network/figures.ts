@@ -37,7 +37,7 @@ import { Shares } from './shares';
 export class Figures {
   readonly figures = input.required<Figure[]>();
   readonly target = input<string>();
-  /** Of the targets that are counted together. With it, each count leads to its targets. */
+  /** This selects the targets that are counted together. With it, each count leads to its targets. */
   readonly selector = input<string>();
   protected readonly shown = computed(() =>
     this.figures().map(figure => {

@@ -62,7 +62,7 @@ const UNFOLDED_MAX = 10;
 })
 export class EditGroups {
   readonly groups = input.required<components['schemas']['ApiEditGroup'][]>();
-  /** Of all targets, in the server's order. */
+  /** These are the edits of all targets, in the server's order. */
   readonly edits = input.required<Edit[]>();
   readonly canUndo = input(false);
   readonly undo = output<Edit>();

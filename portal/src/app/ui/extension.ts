@@ -9,13 +9,13 @@ import type { WaitingItem } from './waiting-item';
 /** What the folder of a model or of a feature adds to the portal. See docs/contributing/add-a-page.md. */
 export interface Extension {
   routes?: Routes;
-  /** For the menu and the search. */
+  /** These entries appear in the menu and in the search. */
   menu?: MenuEntry[];
   /** The model that has the views. */
   model?: string;
-  /** In the menu of a whole target. */
+  /** These views appear in the menu of a whole target. */
   targetViews?: View[];
-  /** In the menu of one of its outermost entries. */
+  /** These views appear in the menu of one of a target's outermost entries. */
   entryViews?: View[];
   cards?: Card[];
   importers?: Importer[];
@@ -45,7 +45,7 @@ export interface Page {
 
 export interface MenuEntry extends Page {
   group: 'Operate' | 'Who may do what' | 'This server';
-  /** Its position in the group, from 1 to 99. Entries without a rank come last. */
+  /** This is the entry's position in the group, from 1 to 99. Entries without a rank come last. */
   rank?: number;
   /** The URL of what the page lists. A short menu has the page while that list has entries, and so does any menu if the page is unlisted. */
   lists?: string;
@@ -54,9 +54,9 @@ export interface MenuEntry extends Page {
 /** A page that shows a model in a way that its schema alone does not give. */
 export interface View {
   name: string;
-  /** In the menu; a table when left out. */
+  /** The menu shows this icon, or a table if it is left out. */
   icon?: HintIcon;
-  /** Its route below `/targets/NAME`. */
+  /** The view has this route below `/targets/NAME`. */
   route: string[];
 }
 
@@ -89,7 +89,7 @@ export interface Card {
   load: () => Promise<Type<unknown>>;
 }
 
-/** Those of the models, and of the features that the server has. Inject it only after the sign-in. */
+/** These are the extensions of the models, and of the features that the server has. Inject it only after the sign-in. */
 export const EXTENSIONS = new InjectionToken<Extension[]>('extensions');
 
 /** The page of one of the server's settings. */

@@ -6,7 +6,7 @@ import { objectAround, parsePath, schemaPath } from '../model/path';
 import { readable } from '../model/values';
 
 const SHOWN_MAX = 20;
-/** Each kind of object is a request. More are named without their hints. */
+/** Each kind of object takes a request. Further kinds are named without their hints. */
 const KINDS_MAX = 20;
 
 /** The warnings of a change that is not committed yet, and the values that it leaves without effect. Nothing where there are none. */

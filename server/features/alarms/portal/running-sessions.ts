@@ -46,7 +46,7 @@ export class RunningSessions {
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
 
-  /** It is read whenever the menu has counted some alarms. */
+  /** The list is read whenever the menu has counted some alarms. */
   private readonly list = resource({
     params: () => ({ target: this.target(), counted: this.counted() }),
     loader: async ({ params: { target, counted }, abortSignal }) =>

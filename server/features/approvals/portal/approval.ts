@@ -62,7 +62,7 @@ export class ApprovalPage {
     loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
   });
   private readonly last = latest(this.request, this.id);
-  /** The same object as long as nothing is new, so that the table is not drawn again. */
+  /** This stays the same object as long as nothing is new, so that the table is not drawn again. */
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
   protected readonly refusals = computed(() => refusalsOf(this.shown()?.previews ?? [], this.edits()));

@@ -21,7 +21,7 @@ import { VerificationTable } from './verification';
 
 /** No event tells how a cluster stands. */
 const PACE = 1000;
-/** Of a larger wave, those that need somebody are listed first. */
+/** In a wave with more clusters, those that need somebody are listed first. */
 const CLUSTERS_MAX = 50;
 
 /** One rollout with its waves, live. */

@@ -22,7 +22,7 @@ export class Rollouts {
     return (await this.http.get(url('/api/v1/rollouts'), { target }, signal)).rollouts;
   }
 
-  /** Of all targets. */
+  /** Returns the running rollouts of all targets. */
   async underWay(signal?: AbortSignal): Promise<Rollout[]> {
     const { rollouts } = await this.http.get(url('/api/v1/rollouts'), { limit: 1000 }, signal);
     return rollouts.filter(({ status }) => !['completed', 'rolled-back', 'aborted'].includes(status));

@@ -19,7 +19,7 @@ import { MASK } from '@portal/model/values';
 
 const POLICIES = parsePath('/system/rollouts/policy');
 const UNVERIFIABLE = 'cannot be verified';
-/** By the sizes that the server takes. */
+/** Each choice has the sizes as the server takes them. */
 const WAVES = [
   { sizes: '1', text: 'One target, then the rest' },
   { sizes: '1,25%', text: 'One target, 25 %, then the rest' },

@@ -40,7 +40,7 @@ export class DialSum {
   private readonly api = inject(Telemetry);
   readonly target = input.required<string>();
   readonly title = input.required<string>();
-  /** Of a leaf, without keys. */
+  /** This is the path of a leaf, without keys. */
   readonly path = input.required<string>();
 
   protected readonly history = resource({

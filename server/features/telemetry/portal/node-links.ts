@@ -17,7 +17,7 @@ export class NodeLinks {
   readonly target = input.required<string>();
   readonly path = input.required<string>();
   readonly minutes = input(60);
-  /** Without it, the time range follows the server's clock. */
+  /** Without this end, the time range follows the server's clock. */
   readonly to = input<string>();
 
   private readonly links = resource({

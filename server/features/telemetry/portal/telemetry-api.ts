@@ -16,12 +16,12 @@ export class Telemetry {
   private readonly http = inject(Http);
   private readonly basket = inject(Basket);
 
-  /** Those of one object, without those of the entries in its lists. */
+  /** Returns the dials of one object, without those of the entries in its lists. */
   async dials(target: string, path: string, signal?: AbortSignal): Promise<Dial[]> {
     return (await this.http.get(url('/api/v1/targets/{target}/dials', { target }), { path, lists: false }, signal)).dials;
   }
 
-  /** With the `time` of the answer by the server's clock. */
+  /** The result has the `time` of the answer by the server's clock. */
   async history(target: string, query: QueryOf<History, 'get'>, signal?: AbortSignal) {
     const history = url('/api/v1/targets/{target}/dials/history', { target });
     const { body, headers } = await this.http.send<AnswerOf<History, 'get'>>('GET', history, { query, signal });

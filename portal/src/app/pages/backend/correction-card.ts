@@ -23,7 +23,7 @@ export class CorrectionCard {
   readonly closed = output();
 
   protected readonly attempt = new Attempt();
-  /** It is asked with `delete-most`, so that its refusal is one that the user cannot lift here. */
+  /** The plan is requested with `delete-most`, so that its refusal is one that the user cannot lift here. */
   protected readonly plan = resource({
     params: () => ({ target: this.target(), access: this.access() }),
     loader: ({ params }) => this.api.correct(params.target, { access: params.access, 'dry-run': true, 'delete-most': true }),

@@ -93,7 +93,7 @@ export class ChecklistCard {
   private readonly api = inject(Configurations);
   private readonly targets = inject(Targets);
   readonly target = input.required<string>();
-  /** Of the node that has the container. */
+  /** This is the path of the node that has the container. */
   readonly path = input.required<Path>();
   readonly part = input.required<Part>();
   protected readonly title = titleOf;

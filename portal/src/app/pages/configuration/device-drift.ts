@@ -10,7 +10,7 @@ import { renewal } from '../../ui/renewal';
 @Injectable()
 export class DeviceDrift {
   private readonly api = inject(Targets);
-  /** None while the page shows the past. */
+  /** The target is undefined while the page shows the past. */
   readonly target = signal<string | undefined>(undefined);
 
   private readonly status = resource({ params: this.target, loader: ({ params, abortSignal }) => this.api.get(params, abortSignal) });

@@ -96,7 +96,7 @@ export class SelectionBar {
     return inSentence(titleOf(one.groups.at(-1)!.name, one.schema)) + (isTwice ? ` (${inSentence(label(one.members))})` : '');
   }
 
-  /** They are too many for a URL; the browser keeps the state over a reload. */
+  /** The selected entries are too many for a URL; the browser keeps the state over a reload. */
   protected delete(): void {
     void this.router.navigate(['/targets', this.target(), 'delete'], {
       queryParams: { path: formatPath(this.list()) },

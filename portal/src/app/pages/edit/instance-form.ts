@@ -61,7 +61,7 @@ export class InstanceForm {
     }
   }
 
-  /** The same for the entries of a list in its document. */
+  /** Returns the form for the entries of a list in the instance's document. */
   below(list: string, document: NodeDocument): InstanceForm {
     return new InstanceForm(this.leaves, this.choices, `${this.prefix}${list}/`, () => this.given(document));
   }

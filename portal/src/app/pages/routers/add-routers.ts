@@ -92,7 +92,7 @@ export class AddRouters {
     source: this.endpoints,
     computation: (): { model: string; reason: string } | undefined => undefined,
   });
-  /** Those of a dry run. A second click accepts them. */
+  /** These are the warnings of a dry run. A second click accepts them. */
   protected readonly warnings = linkedSignal({ source: this.source, computation: (): Warned | undefined => undefined });
   protected readonly done = signal<{ added: number; updated: number; imports: string[] } | undefined>(undefined);
 

@@ -1,6 +1,6 @@
 import type { DeviceSource } from '../../api/devices';
 
-/** In place of the name of stored credentials. No credentials can have this name. */
+/** This stands in place of the name of stored credentials. No credentials can have this name. */
 export const NEW_LOGIN = '(new)';
 
 export const FIRST_ANSWERS = {

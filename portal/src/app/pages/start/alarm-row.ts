@@ -28,7 +28,7 @@ export class AlarmRow {
   private readonly router = inject(Router);
   readonly alarm = input.required<Alarm>();
   readonly isShelved = input(false);
-  /** Whether it may offer to undo the last change, which takes requests of its own. */
+  /** Whether the row may offer to undo the last change, which takes requests of its own. */
   readonly offersUndo = input(false);
   /** Somebody has done something with it. */
   readonly changed = output();

@@ -8,7 +8,7 @@ import { isTicked, tickCount, Ticks, toggled } from '../../model/ticks';
 import { Pill } from '../../ui/pill';
 import { Sync } from '../../ui/sync';
 
-/** With the order that the first click on a column gives: troubles come first. */
+/** Each column has the order that the first click on it gives: troubles come first. */
 const COLUMNS = [
   { title: 'Name', sort: 'name' },
   { title: 'Address', sort: 'address' },
@@ -39,7 +39,7 @@ function reverse(sort: string): string {
 export class TargetTable {
   protected readonly session = inject(Session);
   readonly targets = input.required<Target[]>();
-  /** On all pages. */
+  /** The total counts the targets on all pages. */
   readonly total = input.required<number>();
   readonly sort = input.required<string>();
   readonly ticks = model.required<Ticks>();

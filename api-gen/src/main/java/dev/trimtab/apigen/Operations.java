@@ -84,7 +84,7 @@ final class Operations {
         return responses;
     }
 
-    /** Those that a client needs. The others work too, and do what one of these does on the entries of a list or the object around. */
+    /** Returns the verbs that a client needs. The others work too, and do what one of these does on the entries of a list or the object around. */
     private static Set<Verb> verbs(Resource resource) {
         Set<Verb> verbs = resource.kind() == Resource.Kind.LIST
                 ? EnumSet.of(Verb.GET, Verb.POST)

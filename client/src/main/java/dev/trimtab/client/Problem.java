@@ -36,10 +36,10 @@ public record Problem(
      */
     public record Violation(String target, String path, String value, String rule, String message) {}
 
-    /** One backend that said no. */
+    /** A backend has refused the change, for this reason. */
     public record Refusal(String target, String reason) {}
 
-    /** One place that is in the way. */
+    /** This place conflicts with the change. */
     public record Conflict(String target, String path) {}
 
     public Problem {

@@ -10,12 +10,12 @@ package dev.trimtab.connections;
  * @param hasOtherValues whether it has other values where the configured ones belong
  */
 public record Recognition(boolean hasOwn, boolean hasForeign, boolean hasNewIdentity, boolean hasOtherValues) {
-    /** Whether it is a different system that the server knows. */
+    /** Whether the system that answers is another one that the server knows. */
     public boolean isExchanged() {
         return hasForeign && !hasOwn;
     }
 
-    /** Whether it must get nothing. Otherwise it is the same backend, or an empty one. */
+    /** Whether the system that answers must get nothing. Otherwise it is the same backend, or an empty one. */
     public boolean isAnother() {
         return isExchanged() || (hasNewIdentity && hasOtherValues);
     }

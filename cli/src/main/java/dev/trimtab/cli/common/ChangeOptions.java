@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** How a change is made. */
 public final class ChangeOptions extends Arguments {
-    /** For backends, where the server chooses. */
+    /** A command waits so long for backends if the server chooses the time. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
     private final Supplier<String> comment =

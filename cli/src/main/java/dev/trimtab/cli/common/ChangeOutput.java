@@ -27,7 +27,7 @@ public final class ChangeOutput extends Arguments {
         this(terminal, _ -> List.of());
     }
 
-    /** For a command whose answer has a summary, which is printed first. */
+    /** Creates the output of a command whose answer has a summary, which is printed first. */
     public ChangeOutput(Terminal terminal, Function<JsonNode, List<String>> summary) {
         this.summary = summary;
         this.terminal = terminal;

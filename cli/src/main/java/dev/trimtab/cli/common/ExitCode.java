@@ -12,11 +12,11 @@ public final class ExitCode {
     /** Nobody answers, the server could not decide, or what became of a change is not known. */
     public static final int NO_VERDICT = 3;
 
-    /** Of {@code plan --exit-code} with changes, of {@code status} with alarms, and of a change that a device has otherwise. */
+    /** This is the exit code of {@code plan --exit-code} with changes, of {@code status} with alarms, and of a change that a device has otherwise. */
     public static final int DIFFERENT = 4;
     /** A verified change has broken something, and is undone. */
     public static final int UNDONE = 5;
-    /** The same, but not everything works again. */
+    /** A verified change is undone, but not everything works again. */
     public static final int NOT_RECOVERED = 6;
 
     public static final Map<String, String> MEANINGS = meanings();

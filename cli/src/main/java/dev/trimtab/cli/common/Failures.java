@@ -32,7 +32,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     /** The name of the one command that needs no login. */
     public static final String LOGIN = "login";
 
-    /** Of the violations of several targets, which are often all alike. */
+    /** At most so many violations of several targets are shown, since they are often all alike. */
     private static final int SHOWN_MAX = 20;
 
     private static final List<String> VERBS = List.of("show", "list", "add", "remove");

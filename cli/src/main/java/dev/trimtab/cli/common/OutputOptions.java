@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** In which form a result is printed. */
+/** These options choose the form in which a result is printed. */
 public final class OutputOptions extends Arguments {
     /** The forms, as they are typed. */
     enum Form {

@@ -43,7 +43,7 @@ public final class PlannedChange extends Arguments {
         return make(api, body, planned -> commit(api, transaction().body(planned)));
     }
 
-    /** The same in another way than as one transaction. The {@code maker} gets the body that stands for what was shown. */
+    /** Makes the change in another way than as one transaction. The {@code maker} gets the body that stands for what was shown. */
     public int make(ApiClient api, ObjectNode body, ToIntFunction<ObjectNode> maker) throws IOException {
         return make(api, transaction().body(body), plan -> maker.applyAsInt(basedOn(plan, body)));
     }

@@ -54,7 +54,7 @@ public final class RowsOutput {
         this.terminal = terminal;
     }
 
-    /** The same question for the devices themselves, if that is wanted. */
+    /** Directs a question to the devices themselves, if that is wanted. */
     public static Call<?, RowsDto> asking(Call<?, RowsDto> question, boolean devices) {
         return devices ? question.query("devices", true).longerBy(Duration.ofMinutes(3)) : question;
     }

@@ -30,7 +30,7 @@ public final class SelectorOption extends Arguments {
         }
     }
 
-    /** Null if it is not given. */
+    /** Returns the selector, or null if none is given. */
     public @Nullable String text() {
         return text.get().orElse(null);
     }

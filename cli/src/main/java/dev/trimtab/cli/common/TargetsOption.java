@@ -10,7 +10,7 @@ public final class TargetsOption extends Arguments {
 
     private final SelectorOption selector = options(new SelectorOption());
 
-    /** Whether it is {@code -l}. Refuses both options together, and neither. */
+    /** Whether {@code -l} names the targets. Refuses both options together, and neither. */
     public boolean isSelector() {
         if (selector.isGiven() != name.get().isEmpty()) {
             throw new WrongInputException(
@@ -21,7 +21,7 @@ public final class TargetsOption extends Arguments {
         return selector.isGiven();
     }
 
-    /** Empty with a selector. */
+    /** Returns the target's name, or an empty text if a selector is given. */
     public String name() {
         return name.get();
     }

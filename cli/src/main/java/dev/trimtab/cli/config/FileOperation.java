@@ -97,7 +97,7 @@ record FileOperation(
         return scalar.text();
     }
 
-    /** As {@code POST /api/v1/transactions} takes it. */
+    /** Returns the operation as {@code POST /api/v1/transactions} takes it. */
     ObjectNode json(ModelNode root) {
         ObjectNode json = new OperationDto(kind, path.text())
                 .withTarget(target.isEmpty() ? null : target)

@@ -61,7 +61,7 @@ public final class Grammar {
         return noun.name("list");
     }
 
-    /** For a noun that shows one thing when it gets an argument. */
+    /** Requires the argument of a noun that shows one thing when it gets one. */
     private static CommandSpec withRequiredArgument(CommandSpec noun) {
         PositionalParamSpec argument = noun.positionalParameters().getFirst();
         return noun.remove(argument)

@@ -35,7 +35,7 @@ record SelectedBackends(Terminal terminal, OutputOptions output, WaveOptions wav
         return run(api, call, waves.size() != null);
     }
 
-    /** The same for the plan of a correction, which shows all waves. */
+    /** Prints the plan of a correction, which shows all waves. */
     int plan(ApiClient api, Call<?, BackendOutcomesDto> call) {
         return run(api, call, false);
     }

@@ -27,7 +27,7 @@ final class WaveOptions extends Arguments {
         }
     }
 
-    /** Null without waves. */
+    /** Returns the size of a wave, or null without waves. */
     @Nullable Integer size() {
         return size.get().orElse(null);
     }

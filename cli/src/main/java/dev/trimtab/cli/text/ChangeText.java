@@ -92,7 +92,7 @@ public final class ChangeText {
                 : Plain.line("{} targets ({}, ...)", targets.size(), targets.subList(0, NAMED_MAX));
     }
 
-    /** Each difference once, below the targets that have it. */
+    /** Shows each difference once, below the targets that have it. */
     public static List<Line> groups(List<ApiEditGroupDto> groups) {
         List<Line> lines = new ArrayList<>();
         for (ApiEditGroupDto group : groups) {

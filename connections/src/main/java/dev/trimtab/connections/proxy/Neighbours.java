@@ -17,7 +17,7 @@ public final class Neighbours {
         /** Whether another backend answers in its place. */
         boolean isAnother();
 
-        /** Whether it has objects of this target and site, and a different proxy would lead to another backend. */
+        /** Whether this neighbour has objects of this target and site, and a different proxy would lead to another backend. */
         default boolean isAnotherBehind(String proxy, String target, String site) {
             return false;
         }

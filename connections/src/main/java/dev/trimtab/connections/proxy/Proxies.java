@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The named proxies of a server. Each gets a {@link ProxyBridge} at its first use, whose address then stays. Thread-safe. */
 public final class Proxies implements AutoCloseable {
-    /** For a client that may use none. An address behind a proxy fails there; it is never reached directly. */
+    /** This value is for a client that may use none. An address behind a proxy fails there; it is never reached directly. */
     public static final Proxies NONE = new Proxies(name -> {
         throw new ProxyException(name, "cannot be used here, only for devices and by adapters inside the server");
     });
@@ -126,7 +126,7 @@ public final class Proxies implements AutoCloseable {
         return Optional.ofNullable(bridges.get(proxy)).flatMap(bridge -> bridge.problem(host, port));
     }
 
-    /** The same for a {@link ProxiedUri}; empty for any other address. */
+    /** Returns the problem of the proxy of a {@link ProxiedUri}, and empty for any other address. */
     public Optional<String> problem(URI address) {
         return ProxiedUri.proxy(address).map(bridges::get).flatMap(bridge -> bridge.problem(address));
     }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class FeatureList {
     private FeatureList() {}
 
-    /** Their makers; {@code access} says what the adapter of a target may reach. */
+    /** Returns the makers of all features. {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
             ServerConfig config,
             CallHome callHome,

@@ -162,7 +162,7 @@ final class LeaderCommands {
         }
     }
 
-    /** By its whole name, its name without the suffix, or its address. */
+    /** Finds a member by its whole name, its name without the suffix, or its address. */
     private static RaftMember.Peer find(RaftMember member, String given) {
         List<RaftMember.Peer> found = member.peers().stream()
                 .filter(peer -> peer.name().equals(given)
@@ -179,7 +179,7 @@ final class LeaderCommands {
         return found.getFirst();
     }
 
-    /** One that lacks something would hand back to a complete leader at once. */
+    /** A member that lacks something would hand the leadership back to a complete member at once. */
     private ClusterStatus.Node fit(RaftMember.Peer peer) {
         ClusterStatus status = view.status();
         ClusterStatus.Node named = status.nodes().stream()
@@ -193,7 +193,7 @@ final class LeaderCommands {
         return named;
     }
 
-    /** Whether one is complete and can lead, and the other lacks something. During an upgrade the older release comes first. */
+    /** Whether the first member is complete and can lead, and the other lacks something. During an upgrade the older release comes first. */
     static boolean isPreferred(ClusterStatus.Node one, ClusterStatus.Node other) {
         return one.ready()
                 && one.problem().isEmpty()

@@ -83,12 +83,12 @@ public final class Routing {
         listeners.add(listener);
     }
 
-    /** Of a request that no leader has got. */
+    /** Returns the failure of a request that no leader has got. */
     public Failure noLeader() {
         return Failure.Unavailable.LEADER;
     }
 
-    /** Of a change that the leader may have got, and has not answered. */
+    /** Returns the failure of a change that the leader may have got, and has not answered. */
     public Failure noAnswer() {
         return new Failure.OutcomeUnknown();
     }

@@ -373,7 +373,7 @@ public final class BackendController implements Controller {
         }
     }
 
-    /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
+    /** Returns false if the backend is known to be a device, or an adapter that destroys nothing. Does not block. */
     boolean mayHaveEffects() {
         return mayOffer(Backend.Features::hasEffects);
     }
@@ -384,7 +384,7 @@ public final class BackendController implements Controller {
                 && drivers().filter(Drivers::isAdapter).isEmpty();
     }
 
-    /** False if it is known to drive a device. Does not block. */
+    /** Returns false if the backend is known to be a device. Does not block. */
     boolean mayBeAdapter() {
         Session running = session;
         return mayOffer(_ -> running != null && running.backend().mayForecast());
@@ -429,7 +429,7 @@ public final class BackendController implements Controller {
         return Optional.ofNullable(session).map(Session::backend);
     }
 
-    /** Empty until it runs. */
+    /** Returns empty until the controller runs. */
     Optional<Drivers> drivers() {
         return Optional.ofNullable(session).map(Session::drivers);
     }
@@ -446,7 +446,7 @@ public final class BackendController implements Controller {
         return Optional.ofNullable(session).flatMap(running -> running.sent().confirmed());
     }
 
-    /** Empty until it runs. */
+    /** Returns empty until the controller runs. */
     Optional<DriftWatch> watch() {
         return Optional.ofNullable(session).map(Session::watch);
     }
@@ -484,7 +484,7 @@ public final class BackendController implements Controller {
         report.withdraw();
     }
 
-    /** From here on it neither takes over the backend nor reports. */
+    /** From here on, the controller neither takes over the backend nor reports. */
     synchronized void end() {
         backlog.close();
         report.end();

@@ -38,7 +38,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
         return of(principal, target, changes, isUndo, List.of());
     }
 
-    /** The same for a change that follows an import with these edits. */
+    /** Previews a change that follows an import with these edits. */
     public List<BackendPreview> of(
             Principal principal,
             TargetId target,

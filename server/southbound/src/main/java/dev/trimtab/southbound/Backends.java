@@ -60,7 +60,7 @@ public interface Backends extends AnswerSource {
     /** Whether the target has a backend, which is kept as the configuration says. */
     boolean drives(TargetId target);
 
-    /** Whether there is a connection to each of its backends. */
+    /** Whether there is a connection to each of a target's backends. */
     boolean reaches(TargetId target);
 
     /** Compares each of the target's backends with what it was given. Changes nothing. */
@@ -119,7 +119,7 @@ public interface Backends extends AnswerSource {
                 .findFirst();
     }
 
-    /** Whether one of its backends is held after a restore. */
+    /** Whether one of a target's backends is held after a restore. */
     default boolean isHeldAfterRestore(TargetId target) {
         return of(target).stream().anyMatch(BackendController::isHeldAfterRestore);
     }

@@ -77,7 +77,7 @@ public final class Southbound implements Backends, AutoCloseable {
 
     private static final Duration RESYNC_PATIENCE = Duration.ofSeconds(1);
 
-    /** The same for the devices that are read for questions and periodic imports. */
+    /** These two bounds apply to the devices that are read for questions and periodic imports. */
     private static final int READS_MAX = 16;
 
     private static final Duration READ_PATIENCE = Duration.ofSeconds(5);
@@ -113,7 +113,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this(store, targets, connector, clock, holder, REPORTED_LEAVES_DEFAULT);
     }
 
-    /** The same, with another bound on the state that one backend reports. */
+    /** This constructor takes another bound on the state that one backend reports. */
     public Southbound(
             ConfigStore store,
             Targets targets,

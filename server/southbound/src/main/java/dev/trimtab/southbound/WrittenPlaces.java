@@ -40,7 +40,7 @@ final class WrittenPlaces {
     private final Set<Path> orders = new HashSet<>();
     private final Multimap<Path, Operation.Values> values = ArrayListMultimap.create();
 
-    /** Their keys may be wildcards. */
+    /** The keys in these deleted paths may be wildcards. */
     private final List<Path> deleted = new ArrayList<>();
 
     /** A configuration with only the values of the updates. */

@@ -28,7 +28,7 @@ final class ClusterBench {
     private static final int ROLLING_RESTARTS = 3;
     private static final Duration BETWEEN_SETS = Duration.ofMillis(20);
     private static final double RESTART_RATIO_MAX = 0.5;
-    /** The same for the single node and the cluster, since the feed of changes is on the heap. */
+    /** This count is equal for the single node and the cluster, since the feed of changes is on the heap. */
     private static final int SETS_BEFORE_HEAP = 20_000;
 
     private static final Duration ROUND = Duration.ofSeconds(2);
@@ -109,7 +109,7 @@ final class ClusterBench {
                 ratio <= HEAP_MAX);
     }
 
-    /** Both at their leader, in turns. */
+    /** Measures Trimtab and etcd in turns, each at its leader. */
     private static void compare(LocalCluster cluster, Etcd etcd, Consumer<Row> show) {
         int leader = cluster.awaitReady();
         try (etcd;

@@ -32,7 +32,7 @@ final class FleetBench {
     private static final int GROWTH_MAX = 12;
     private static final int ROUNDS = 5;
     private static final int NODES = 3;
-    /** One heartbeat of each connection. */
+    /** This time covers one heartbeat of each connection. */
     private static final Duration IDLE = Duration.ofSeconds(25);
 
     private static final Duration TWO_SAMPLES = Duration.ofSeconds(2L * FleetDevices.SAMPLE_SECONDS);
@@ -271,7 +271,7 @@ final class FleetBench {
                 row("fail-over.alarms", fleet, (double) alarms, "alarms", "one each", fleet.size(), 0));
     }
 
-    /** With the cache for quick starts, as in {@link ClusterBench}. */
+    /** Starts the nodes with the cache for quick starts, as in {@link ClusterBench}. */
     private static LocalCluster.Launcher launcher(Fleet fleet) {
         return new LocalCluster.Launcher() {
             @Override

@@ -98,7 +98,7 @@ record StartBench(Path folder) {
                 "bench.launcher", Processes.home().resolve("trimtab").toString()));
     }
 
-    /** With an empty data folder. The write needs a password check and an included model. */
+    /** Measures a start with an empty data folder. The write needs a password check and an included model. */
     private double startSeconds(Path launcher, int run) {
         try (ServerProcess server = start(launcher, "run-" + run)) {
             addTarget(server);

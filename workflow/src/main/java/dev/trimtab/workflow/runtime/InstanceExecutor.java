@@ -62,7 +62,7 @@ final class InstanceExecutor {
     /** The request for approval that it waits for; empty for none. */
     private String request = "";
 
-    /** Null unless it has to wait for a person. */
+    /** This is null unless the instance has to wait for a person. */
     private Instance.@Nullable Pause pause;
 
     InstanceExecutor(

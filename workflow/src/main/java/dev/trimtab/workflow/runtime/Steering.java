@@ -88,7 +88,7 @@ public final class Steering {
         return cancel(principal, id, undo, reason, "cancel it without undoing");
     }
 
-    /** The same for a command with words of its own: {@code howToKeep} says how it ends an instance without an undo. */
+    /** Cancels an instance for a command with words of its own: {@code howToKeep} says how it ends an instance without an undo. */
     public Instance cancel(Principal principal, String id, boolean undo, String reason, String howToKeep) {
         Problem problem = cancelled(principal, reason);
         return steer(principal, id, null, (engine, state, now) -> {

@@ -85,7 +85,7 @@ public interface StepFunction {
             @Nullable Principal author,
             @Nullable Confirmation confirmation)
             implements Result {
-        /** One that needs no confirmation. */
+        /** Creates a commit that needs no confirmation. */
         public Commit(Effect.Change change, ObjectNode value, boolean isUndo, @Nullable Principal author) {
             this(change, value, isUndo, author, null);
         }

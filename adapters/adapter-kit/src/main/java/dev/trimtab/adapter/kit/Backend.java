@@ -89,7 +89,7 @@ public interface Backend extends AutoCloseable {
         return preview(target, configuration);
     }
 
-    /** The same with all that the server says of the change. This is the one that the kit calls. */
+    /** Previews a change with all that the server says of the change. This is the one that the kit calls. */
     default List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change)
             throws BackendException {
         return preview(target, configuration, change.isUndo());
@@ -120,7 +120,7 @@ public interface Backend extends AutoCloseable {
     }
 
     /**
-     * The same as {@link #state}, in parts, for a backend whose state is large. A subscription to the root or a top-level node then reads only the parts whose
+     * Returns the {@link #state} in parts, for a backend whose state is large. A subscription to the root or a top-level node then reads only the parts whose
      * text has changed.
      *
      * @return each part as a whole document, by the path of the one list entry or container that it fills, without module names; no

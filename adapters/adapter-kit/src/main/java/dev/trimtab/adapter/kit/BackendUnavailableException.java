@@ -31,12 +31,12 @@ public final class BackendUnavailableException extends BackendException {
         return another;
     }
 
-    /** Whether it was made by {@link #another}. */
+    /** Whether this exception was made by {@link #another}. */
     public boolean isAnother() {
         return isAnother;
     }
 
-    /** Whether it was made by {@link #unfinished}. */
+    /** Whether this exception was made by {@link #unfinished}. */
     public boolean isUnfinished() {
         return isUnfinished;
     }

@@ -210,7 +210,7 @@ public final class SystemsHealth {
                                 before.refusal));
     }
 
-    /** These are all the systems that a target's configuration concerns. */
+    /** Keeps the health of these systems, which are all that the target's configuration concerns. */
     public void retain(TargetId target, Set<URI> systems) {
         boolean changed;
         synchronized (this) {
@@ -282,7 +282,7 @@ public final class SystemsHealth {
                 first);
     }
 
-    /** Without an outcome of a request, so a row of failures goes on. */
+    /** This overload has no outcome of a request, so a row of failures goes on. */
     private Health health(
             @Nullable Health before, SystemStatus status, String reason, @Nullable BackendRefusedException refusal) {
         return health(before, status, reason, refusal, before == null ? null : before.failingSince);

@@ -114,7 +114,7 @@ public final class KubeClient implements AutoCloseable {
         return version.asText();
     }
 
-    /** Whether it lists its APIs. Unlike the version, a server usually tells that only to those who are logged in. */
+    /** Whether the API server lists its APIs. Unlike the version, a server usually tells that only to those who are logged in. */
     public boolean listsApis() throws BackendException {
         return call("listing its APIs", () -> Optional.ofNullable(client.raw("/api")))
                 .filter(answer -> answer.contains("APIVersions"))
@@ -147,7 +147,7 @@ public final class KubeClient implements AutoCloseable {
                         .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
     }
 
-    /** Empty if there is no such object. */
+    /** Returns the object, or empty if there is none. */
     public Optional<ObjectNode> get(KubeKind kind, String namespace, String name) throws BackendException {
         return call(
                         "reading " + kind.kind() + " '" + name + "'",

@@ -63,7 +63,7 @@ record ChartRef(
         }
     }
 
-    /** Also if Fleet or Flux fetches the chart: administrators decide where software comes from. */
+    /** Checks the chart's source also if Fleet or Flux fetches it: administrators decide where software comes from. */
     void requireAllowed(Access access) throws BackendRefusedException {
         if (isGit()) {
             access.requireRepository(repository);

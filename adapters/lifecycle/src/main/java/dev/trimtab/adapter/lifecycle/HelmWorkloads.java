@@ -41,7 +41,7 @@ record HelmWorkloads(KubeClient client, ObjectNode secret, HelmRevision revision
         }
     }
 
-    /** That of the worst workload; drift comes first, because it is repaired. */
+    /** Returns the status of the worst workload. Drift comes first, because it is repaired. */
     ReleaseStatus status(String version) throws BackendException {
         List<Judged> all = new ArrayList<>(List.of(new Judged(new ReleaseStatus(Health.READY, version, ""), null)));
         for (Workload workload : revision.workloads()) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One target: gives each cluster that a change concerns its new plan. Thread-safe. */
+/** Gives each cluster of one target its new plan when a change concerns it. Thread-safe. */
 final class ManagedTarget implements ClusterWorker.Host {
     private static final Logger log = LoggerFactory.getLogger(ManagedTarget.class);
 

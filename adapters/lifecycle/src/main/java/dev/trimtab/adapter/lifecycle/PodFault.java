@@ -36,7 +36,7 @@ record PodFault(Cause cause, String text) {
         IMAGE
     }
 
-    /** Empty for a pod that is ready, or is being deleted. */
+    /** Returns the fault of a pod, or empty if the pod is ready or is being deleted. */
     static Optional<PodFault> of(JsonNode pod) {
         if (pod.path("metadata").has("deletionTimestamp")
                 || condition(pod, "Ready", "True").isPresent()) {

@@ -97,7 +97,7 @@ final class ReleaseEffects {
         }
     }
 
-    /** One that is not in the ledger is about to be installed. */
+    /** A release that is not in the ledger is about to be installed. */
     private boolean isDeleted(String cluster, ClusterPlan was, ReleaseSpec release) {
         return shared.ledger()
                 .entry(cluster, was.destination().place(), release.id())

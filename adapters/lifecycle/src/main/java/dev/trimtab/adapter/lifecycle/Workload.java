@@ -20,7 +20,7 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
 
     private static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
-    /** Empty for an object of another kind. */
+    /** Returns empty for an object that is no workload. */
     static Optional<Workload> of(JsonNode object, String releaseNamespace) {
         String kind = object.path("kind").asText();
         if (!object.path("apiVersion").asText().equals("apps/v1") || !KINDS.contains(kind)) {

@@ -206,7 +206,7 @@ final class DatabaseInspector implements Inspector {
         }
     }
 
-    /** Those that are valid, and of no other target. */
+    /** Returns the IMSIs that are valid and belong to no other target. */
     private static List<String> imsis(TargetClient client, Database database, ConfigurationImport result)
             throws BackendException {
         List<BsonDocument> documents = database.list(DOCUMENTS_MAX + 1);

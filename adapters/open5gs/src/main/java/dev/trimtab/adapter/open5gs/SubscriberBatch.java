@@ -139,7 +139,7 @@ final class SubscriberBatch implements Batch {
         return !shared.context().correctsDrift(Subscriber.key(address, imsi));
     }
 
-    /** It names what was asked, so that each change has a remark of its own. */
+    /** The note names what was asked, so that each change has a remark of its own. */
     private void noteDrift(String imsi) {
         remarks.add(new Remark(
                 putOf(imsi).card,
@@ -148,7 +148,7 @@ final class SubscriberBatch implements Batch {
                 "what the database has, in place of " + wanted(imsi).service()));
     }
 
-    /** Also under another address of this database: a new first host adopts nothing anew. */
+    /** Finds the subscriber also under another address of this database, so that a new first host adopts nothing anew. */
     private Optional<Subscriber> accepted(String imsi) {
         return Stream.concat(Stream.of(address), shared.owners().aliases(address))
                 .flatMap(one -> shared.context().accepted(Subscriber.key(one, imsi)).stream())

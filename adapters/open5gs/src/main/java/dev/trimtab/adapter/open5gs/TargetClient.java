@@ -99,7 +99,7 @@ final class TargetClient implements SystemClient {
         }
     }
 
-    /** Whether this write takes in that others have removed a session. True only once. */
+    /** Whether this write takes in that others have removed a session. It returns true only once. */
     boolean takeImport(ObjectKey key, Subscriber wanted) {
         return !imported.isEmpty() && imported.remove(key, wanted.sessionKeys());
     }

@@ -8,7 +8,7 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import java.net.URI;
 import java.util.Map;
 
-/** All that the client does about SIM keys. Thread-safe; calls block. */
+/** Does all the client's work with SIM keys. Thread-safe; calls block. */
 final class CoreKeys {
 
     private final ClientContext context;

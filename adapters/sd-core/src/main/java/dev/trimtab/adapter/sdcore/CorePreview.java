@@ -85,7 +85,7 @@ final class CorePreview {
         return key.kind().equals(Kinds.SIM_KEYS);
     }
 
-    /** One line for any number of cards. */
+    /** Returns one line of the preview for any number of cards. */
     private static String ofKeys(String line, Stream<ObjectKey> keys, URI core) {
         List<String> imsis =
                 keys.filter(CorePreview::isKeys).map(ObjectKey::name).toList();

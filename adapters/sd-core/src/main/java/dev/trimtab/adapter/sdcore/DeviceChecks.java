@@ -21,10 +21,10 @@ final class DeviceChecks {
     private final Map<URI, JsonNode> reports;
     private final Map<String, ConfigNode> cards = new HashMap<>();
 
-    /** By device. */
+    /** Maps each device to its memberships in groups. */
     private final Map<String, List<Member>> memberships = new HashMap<>();
 
-    /** By group. */
+    /** Maps each group to its uses. */
     private final Map<String, List<Use>> uses = new HashMap<>();
 
     private record Member(ConfigNode group, ConfigNode entry) {}

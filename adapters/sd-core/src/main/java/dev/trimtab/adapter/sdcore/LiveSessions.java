@@ -26,7 +26,7 @@ final class LiveSessions {
     private final Core before;
     private final Core after;
 
-    /** Those whose sessions {@link Registrations} ends when they lose their service. */
+    /** These are the subscribers whose sessions {@link Registrations} ends when they lose their service. */
     private final Set<String> endable;
 
     /** The IMSIs that left a group, by the path of its site. */

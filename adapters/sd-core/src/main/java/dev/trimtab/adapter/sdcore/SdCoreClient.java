@@ -411,7 +411,7 @@ final class SdCoreClient implements SystemClient {
         }
     }
 
-    /** For the remarks about devices whose keys nobody has. */
+    /** Lists the core's subscribers, for the remarks about devices whose keys nobody has. */
     private void listMembers(URI core, List<WantedObject> wanted) {
         try {
             if (!KeyRemarks.withoutKeys(wanted).isEmpty()) {

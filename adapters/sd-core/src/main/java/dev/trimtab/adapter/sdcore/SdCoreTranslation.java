@@ -102,7 +102,7 @@ public final class SdCoreTranslation implements Translation {
         return SimCards.hasSecrets(configuration);
     }
 
-    /** Only for the site's 5G core, if the site names its AMF. */
+    /** Adds registrations only for the site's 5G core, and only if the site names its AMF. */
     private void addRegistrations(ConfigNode site, URI core, Set<String> imsis, Wanted wanted) {
         ConfigNode service = site.container("connectivity-service").container("core-5g");
         try {
@@ -153,7 +153,7 @@ public final class SdCoreTranslation implements Translation {
         return places;
     }
 
-    /** One slice on its way to its core. */
+    /** Translates one slice for its core. */
     private record SliceTranslation(
             ConfigNode configuration,
             ConfigNode site,

@@ -138,7 +138,7 @@ final class SimCards {
         return SdCoreTranslation.endpoint(site, core, "endpoint").map(Set::of).orElse(Set.of());
     }
 
-    /** By {@code sim-id}. */
+    /** Maps the {@code sim-id} of each card to its cores. */
     private static Map<String, Set<URI>> coresOfCards(ConfigNode site) throws UntranslatableException {
         Map<String, Set<URI>> cores = new HashMap<>();
         for (ConfigNode slice : site.list("slice", "slice-id")) {

@@ -41,7 +41,7 @@ final class Subscribers {
 
     private static final Logger log = LoggerFactory.getLogger(Subscribers.class);
 
-    /** Those that the model has a place for; a webconsole takes others too. */
+    /** Matches the IMSIs that the model can hold. A webconsole takes others too. */
     private static final Pattern IMSI = Pattern.compile("[0-9]{14,15}");
 
     static final String FILE = "subscribers.json";
@@ -53,7 +53,7 @@ final class Subscribers {
     /** The core neither lists the subscriber nor has it registered. The member only keeps what is known of the past. */
     static final String ABSENT = "absent";
 
-    /** True if some target has keys for the subscriber, and false if the adapter has just deleted them. */
+    /** This member is true if some target has keys for the subscriber, and false if the adapter has just deleted them. */
     static final String CONFIGURED = "configured";
 
     static final String OTHER_KEYS = "other-keys";

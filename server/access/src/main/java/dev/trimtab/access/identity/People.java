@@ -85,7 +85,7 @@ public final class People {
         this.clock = clock;
     }
 
-    /** In the order of their names. */
+    /** Returns the accounts of a kind, in the order of their names. */
     public List<Account> all(Principal by, Kind kind) {
         requireAuditor(by);
         return accounts.all().stream().filter(kind::has).toList();

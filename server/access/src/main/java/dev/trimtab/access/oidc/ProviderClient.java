@@ -58,7 +58,7 @@ final class ProviderClient {
     static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1;
 
-        /** As RFC 6749 and RFC 8628 write it, such as {@code authorization_pending}. */
+        /** The error code is as RFC 6749 and RFC 8628 write it, such as {@code authorization_pending}. */
         private final String code;
 
         RefusedException(ErrorObject error) {

@@ -44,7 +44,7 @@ final class SignInSeal {
         this.clock = clock;
     }
 
-    /** With the key that the store has, or a new one. */
+    /** Creates a seal with the key that the store has, or with a new key. */
     static SignInSeal of(RecordStore store, InstantSource clock) {
         var key = new Table<>(store.urgent(), KEY, Codec.BYTES);
         key.getOrCreate(Table.ONLY, SignInSeal::randomKey);

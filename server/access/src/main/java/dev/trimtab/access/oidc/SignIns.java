@@ -244,7 +244,7 @@ public final class SignIns {
         T ask() throws IOException, ProviderClient.RefusedException;
     }
 
-    /** For what somebody who is not signed in can have asked as often as they like. */
+    /** Asks the provider in turns, for what somebody who is not signed in can have asked as often as they like. */
     private static <T> T askInTurn(SignInLimit turns, Question<T> question) {
         return turns.next(() -> ask(question));
     }

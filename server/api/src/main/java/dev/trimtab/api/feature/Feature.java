@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  */
 public interface Feature extends RestExtension, AutoCloseable {
 
-    /** Its name in {@code /me}, by which the portal finds its pages: that of its folder. */
+    /** Returns the feature's name in {@code /me}, by which the portal finds its pages: that of its folder. */
     String name();
 
     /** The containers below {@code /system} that it reads. A server without the feature refuses them. */
@@ -38,12 +38,12 @@ public interface Feature extends RestExtension, AutoCloseable {
         return List.of();
     }
 
-    /** Its rules on who may change what. They are in force before the first request. */
+    /** Returns the feature's rules on who may change what. They are in force before the first request. */
     default List<AdmissionCheck> checks() {
         return List.of();
     }
 
-    /** Its settings that stop automation. */
+    /** Returns the feature's settings that stop automation. */
     default List<StopValue> stops() {
         return List.of();
     }
@@ -57,7 +57,7 @@ public interface Feature extends RestExtension, AutoCloseable {
         return List.of();
     }
 
-    /** Its owners of values. */
+    /** Returns the feature's owners of values. */
     default List<OwnerSource> owners() {
         return List.of();
     }
@@ -80,7 +80,7 @@ public interface Feature extends RestExtension, AutoCloseable {
         return Optional.empty();
     }
 
-    /** Its background work, which the supervisor runs. */
+    /** Returns the feature's background work, which the supervisor runs. */
     default List<Controller> controllers() {
         return List.of();
     }
@@ -91,12 +91,12 @@ public interface Feature extends RestExtension, AutoCloseable {
     /** Adds its functions of workflows, and workflows that run without being configured. */
     default void workflows(Library library) {}
 
-    /** Its keys in the store. */
+    /** Returns the feature's keys in the store. */
     default List<RotatingKey> keys() {
         return List.of();
     }
 
-    /** Its alarm sources. */
+    /** Returns the feature's alarm sources. */
     default List<AlarmSource> alarms() {
         return List.of();
     }

@@ -32,7 +32,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
     private final Platform platform;
     private final MissingFeatures missing;
 
-    /** Their checks, functions and metrics are in force on return. */
+    /** The features' checks, functions and metrics are in force when this returns. */
     public Features(Infrastructure base, List<Function<Platform, Feature>> makers) {
         this.platform = Platform.of(base, this);
         try {

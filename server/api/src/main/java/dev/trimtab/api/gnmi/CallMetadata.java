@@ -60,7 +60,7 @@ final class CallMetadata implements ServerInterceptor {
         }
     }
 
-    /** Of the call that is being answered. */
+    /** Returns the metadata of the call that is being answered. */
     static Given given() {
         return Objects.requireNonNull(GIVEN.get(), "an RPC came past its interceptors");
     }

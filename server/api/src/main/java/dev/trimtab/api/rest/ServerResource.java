@@ -34,7 +34,7 @@ record ServerResource(
         Set<String> adapters) {
     private static final int PROBLEMS_MAX = 100;
 
-    /** One word, since anybody may ask; {@link #controllers} has the details. */
+    /** The answer is one word, since anybody may ask. {@link #controllers} has the details. */
     HealthDto health(Call<?> call, Health health) {
         call.ctx().status(health == Health.DOWN ? 503 : 200);
         return new HealthDto(word(health));
@@ -59,7 +59,7 @@ record ServerResource(
                 problems);
     }
 
-    /** In the form that the nodes use among themselves. */
+    /** Returns the cluster's status in the form that the nodes use among themselves. */
     JsonNode cluster(Call<?> call) {
         TriedSettings.requireAdministrator(authorizer, call.principal(), "see the nodes");
         return NodeClient.JSON.valueToTree(status.get());

@@ -104,12 +104,12 @@ public record ServerConfig(
         Limits limits,
         List<String> shown) {
 
-    /** As a browser sends it: without a default port, path or capital letters. */
+    /** Matches an origin as a browser sends it: without a default port, path or capital letters. */
     private static final Pattern ORIGIN = Pattern.compile("https?://[a-z0-9.\\-\\[\\]:]+");
 
     /** An address and a port to listen at; port 0 is any that is free. */
     public record Address(String host, int port) {
-        /** As it stands in a URL; an address of IPv6 has brackets there. */
+        /** Returns the address as it stands in a URL, where an IPv6 address has brackets. */
         public String inUrl(int usedPort) {
             return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + usedPort;
         }

@@ -13,7 +13,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** A rule on who may make which change. It sees what a valid command really changes, on every edge and in dry runs. Thread-safe. */
 public interface AdmissionCheck {
-    /** Its place in the chain, which also says who is exempt. A check does not ask that again. */
+    /** Returns the check's place in the chain, which also says who is exempt. A check does not ask that again. */
     Check place();
 
     /**
@@ -33,12 +33,12 @@ public interface AdmissionCheck {
         return () -> {};
     }
 
-    /** Its rules that name nodes of models, in a configuration of {@code system}; null for an empty one. */
+    /** Returns the check's rules that name nodes of models, in a configuration of {@code system}; null for an empty one. */
     default List<RulePaths> rules(@Nullable NormalizedNode system) {
         return List.of();
     }
 
-    /** Its settings in a configuration of {@code system} that are valid and probably not meant so: a sentence for each place. */
+    /** Returns the check's settings in a configuration of {@code system} that are valid and probably not meant so: a sentence for each place. */
     default Map<Path, String> warnings(@Nullable NormalizedNode system) {
         return Map.of();
     }
@@ -53,7 +53,7 @@ public interface AdmissionCheck {
         return false;
     }
 
-    /** Its rules that a dry run newly breaks, although they refuse nothing: a sentence for each, with only what the reader may see. */
+    /** Returns the check's rules that a dry run newly breaks, although they refuse nothing: a sentence for each, with only what the reader may see. */
     default List<String> breaches(Principal reader, List<SnapshotChange> changes) {
         return List.of();
     }

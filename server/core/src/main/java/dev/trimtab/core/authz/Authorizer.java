@@ -19,7 +19,7 @@ public interface Authorizer {
      */
     PolicyDecision decide(Principal principal, Action action, TargetId target);
 
-    /** The same with the right that another one implies: whoever may write may propose. */
+    /** Decides an action with the rights that others imply: whoever may write may propose. */
     default PolicyDecision effective(Principal principal, Action action, TargetId target) {
         PolicyDecision own = decide(principal, action, target);
         return action != Action.PROPOSE
@@ -40,7 +40,7 @@ public interface Authorizer {
         return visibility(decision, () -> decide(principal, Action.REVEAL, target), principal, target, root);
     }
 
-    /** The same with a given decision on secrets. */
+    /** Returns the visibility with a given decision on secrets. */
     default Visibility visibility(
             PolicyDecision decision,
             Supplier<PolicyDecision> secrets,

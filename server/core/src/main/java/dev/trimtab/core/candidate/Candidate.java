@@ -86,7 +86,7 @@ public record Candidate(
                     merged);
         }
 
-        /** Its edits without the renderer's output. */
+        /** Returns the edits without the renderer's output. */
         public List<Edit> requestedEdits() {
             return rendered.map(Rendered::requested).orElse(edits);
         }
@@ -160,7 +160,7 @@ public record Candidate(
         return sum;
     }
 
-    /** Without the parts that change nothing, which it only depends on. */
+    /** Returns this candidate without the parts that change nothing, which it only depends on. */
     public Candidate withoutIdle() {
         Map<TargetId, Part> busy = new LinkedHashMap<>();
         Map<TargetId, Base> others = new HashMap<>(reads);
@@ -187,13 +187,13 @@ public record Candidate(
         parts.values().forEach(part -> part.tree().stack(id, part));
     }
 
-    /** Whether it was built on what one of {@code appends} would have made. */
+    /** Whether this candidate was built on what one of {@code appends} would have made. */
     public boolean buildsOnOneOf(Collection<UUID> appends) {
         return Stream.concat(parts.values().stream().map(Part::base), reads.values().stream())
                 .anyMatch(base -> appends.contains(base.madeBy()));
     }
 
-    /** The same, where the targets have changed since it was built, but none of its own. */
+    /** Returns this candidate for the case that the targets have changed since it was built, but none of its own. */
     public Candidate withSystem(Base present) {
         if (isOfSystem() || needsSameSystem) {
             return this;

@@ -150,7 +150,7 @@ final class LinkCheck {
         }));
     }
 
-    /** Of a model that is still being loaded only the text is known. */
+    /** Searches the text of the models that are still being loaded, since no more is known of them. */
     private void requireReferrersLoaded(String model) {
         trees.loading().forEach((target, loading) -> {
             if (loading.sources().stream()

@@ -158,7 +158,7 @@ public final class ModelChanges {
                 .keySet();
     }
 
-    /** Only such a model has settings: marked secrets, and waivers. */
+    /** Only an added model has settings: marked secrets, and waivers. */
     boolean isAdded(ModelId id) {
         return !models.isBuiltIn(id);
     }

@@ -44,7 +44,7 @@ public final class OtherVersion {
         this.back = back;
     }
 
-    /** Empty unless plugins bring migrations in both directions. */
+    /** Returns empty unless plugins bring migrations between the two versions in both directions. */
     public static Optional<OtherVersion> find(ServedModel own, ServedModel other, Models models, Plugins plugins) {
         return declared(own, other, models, plugins)
                 .flatMap(there -> declared(other, own, models, plugins)

@@ -112,7 +112,7 @@ public record Command(
         this(principal, operations, "", "", Map.of(), false);
     }
 
-    /** The same as a confirmed commit; as a plain one for null. */
+    /** Returns this command as a confirmed commit, or as a plain one for null. */
     public Command awaiting(@Nullable Confirmation wanted) {
         return new Command(
                 principal,
@@ -129,7 +129,7 @@ public record Command(
                 noOverwrite);
     }
 
-    /** The same as the undo of a transaction with these changes. */
+    /** Returns this command as the undo of a transaction with these changes. */
     public Command undoing(Map<TargetId, TargetChange> changes) {
         return new Command(
                 principal,
@@ -183,12 +183,12 @@ public record Command(
         return confirmation == null ? lineage : lineage.timed();
     }
 
-    /** Also true for an undo that has waited for its approval as a change set. */
+    /** Returns true also for an undo that has waited for its approval as a change set. */
     public boolean isUndoAtBackends() {
         return is(Trait.UNDO_AT_BACKENDS) || lineages.values().stream().anyMatch(Lineage::isUndo);
     }
 
-    /** The same with these records in place of its own. */
+    /** Returns this command with these records in place of its own. */
     public Command with(List<RecordChange> others) {
         return new Command(
                 principal,
@@ -205,7 +205,7 @@ public record Command(
                 noOverwrite);
     }
 
-    /** The same command of a client as a proposal. */
+    /** Returns this command of a client as a proposal. */
     public Command asProposal() {
         return new Command(
                 principal,
@@ -227,7 +227,7 @@ public record Command(
         return is(Trait.PROPOSES) ? Action.PROPOSE : Action.WRITE;
     }
 
-    /** The same as a dry run. */
+    /** Returns this command as a dry run. */
     public Command asDryRun() {
         return new Command(
                 principal,

@@ -40,7 +40,7 @@ public record Lineage(
         return new Lineage(true, change.revision(), undone.importedFrom(), false, false, undone.merged());
     }
 
-    /** The same with more leaf-lists that are merged. */
+    /** Returns this lineage with more leaf-lists that are merged. */
     public Lineage merging(Set<Path> lists) {
         return merged.containsAll(lists)
                 ? this
@@ -55,7 +55,7 @@ public record Lineage(
         return comment.startsWith("rollback of transaction ") ? UNDO : NONE;
     }
 
-    /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
+    /** Whether the change is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
     public boolean isImportAt(String backend) {
         return importedFrom != null && (importedFrom.isEmpty() || importedFrom.equals(backend));
     }

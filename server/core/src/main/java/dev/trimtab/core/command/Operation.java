@@ -24,7 +24,7 @@ public sealed interface Operation {
         return null;
     }
 
-    /** The same at another place. */
+    /** Returns this operation at another place. */
     default Operation at(TargetId target, Path path) {
         return switch (this) {
             case Delete _ -> new Delete(target, path);
@@ -43,7 +43,7 @@ public sealed interface Operation {
 
     /** Makes the node exactly {@code value}: what the value leaves out is removed or falls back to its default. */
     record Replace(TargetId target, Path path, Value value) implements Operation {
-        /** With a value in the JSON of RFC 7951. */
+        /** Creates a replace with a value in the JSON of RFC 7951. */
         public static Operation ofJson(TargetId target, Path path, String json) {
             return new Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
         }

@@ -22,7 +22,7 @@ public record RollbackCommand(
         this(principal, index, comment, idempotencyKey, dryRun, source, false);
     }
 
-    /** One that somebody asks for. */
+    /** Creates a rollback that somebody asks for. */
     public RollbackCommand(Principal principal, long index, String comment, String idempotencyKey, boolean dryRun) {
         this(
                 principal,

@@ -39,7 +39,7 @@ public record TargetChange(
     /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no node. */
     public static final String REDEPLOYED = "/";
 
-    /** In {@code ownedLists}, for a list that ceases to be owned. */
+    /** This value in {@code ownedLists} marks a list that ceases to be owned. */
     public static final Set<String> RELEASED = Set.of("*");
 
     public TargetChange {
@@ -86,7 +86,7 @@ public record TargetChange(
         this(model, revision, edits, migrated, Optional.empty());
     }
 
-    /** Its edits without the renderer's output. */
+    /** Returns the edits without the renderer's output. */
     public List<Edit> requestedEdits() {
         return requested.orElse(edits);
     }

@@ -47,7 +47,7 @@ final class Checkpoints {
     /** Large configurations take long to write: of all transactions at most one in so many falls into that time. */
     private static final int PAUSE = 5;
 
-    /** After a checkpoint for an erasure or a new data key has failed. */
+    /** A checkpoint for an erasure or a new data key is retried so long after it has failed. */
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final CheckpointFolder folder;

@@ -39,12 +39,12 @@ public final class TargetView {
         return new TargetView(configuration, null);
     }
 
-    /** The same target with another configuration, and what it reports if that is of the same model. */
+    /** Returns a view of the same target with another configuration, and what it reports if that is of the same model. */
     public TargetView with(TargetSnapshot configuration) {
         return new TargetView(configuration, model().equals(configuration.model()) ? operational : null);
     }
 
-    /** The same configuration with this state in place of all that was reported. */
+    /** Returns a view of the same configuration, with this state in place of all that was reported. */
     public TargetView reporting(DataTreeSnapshot state) {
         return new TargetView(intended, new OperationalSnapshot(state::readNode, time()));
     }
@@ -61,7 +61,7 @@ public final class TargetView {
         return intended.model();
     }
 
-    /** When the newest of the trees changed. */
+    /** Returns when the newest of the trees changed. */
     public Instant time() {
         return operational == null || operational.time().isBefore(intended.time())
                 ? intended.time()
@@ -107,12 +107,12 @@ public final class TargetView {
                 .build();
     }
 
-    /** The same configuration, with what the target's backend reports now; null for nothing. */
+    /** Returns a view of the same configuration, with what the backend reports now. Null stands for no report. */
     TargetView reporting(@Nullable OperationalSnapshot reported) {
         return new TargetView(intended, reported);
     }
 
-    /** When the backend reported last; empty while nothing is known from it. */
+    /** Returns when the backend reported last, or empty while nothing is known from it. */
     public Optional<Instant> reported() {
         return Optional.ofNullable(operational).map(OperationalSnapshot::time);
     }

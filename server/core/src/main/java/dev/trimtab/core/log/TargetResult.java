@@ -64,7 +64,7 @@ public record TargetResult(
             return this == APPLIED || this == DIFFERS;
         }
 
-        /** As the API writes it. */
+        /** Returns the status as the API writes it. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -81,7 +81,7 @@ public record TargetResult(
         this(backend, index, revision, status, time, message, Skipped.NONE, 0, false);
     }
 
-    /** The same of a target's default backend. */
+    /** Creates the result of a target's default backend. */
     public TargetResult(TargetId target, long index, Revision revision, Status status, Instant time, String message) {
         this(BackendId.of(target), index, revision, status, time, message);
     }
@@ -90,34 +90,34 @@ public record TargetResult(
         return backend.target();
     }
 
-    /** The same result with other revisions that it does not answer for. */
+    /** Returns this result with other revisions that it does not answer for. */
     public TargetResult skipping(Skipped revisions) {
         return new TargetResult(backend, index, revision, status, time, message, revisions, undoneBy, isIsolated);
     }
 
-    /** The same result of a transaction that another one has undone. */
+    /** Returns this result for a transaction that another one has undone. */
     public TargetResult undoneBy(long transaction) {
         return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated);
     }
 
-    /** The same result, for this transaction alone. */
+    /** Returns this result for its transaction alone. */
     public TargetResult isolated() {
         return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, true);
     }
 
-    /** The same result with another message. */
+    /** Returns this result with another message. */
     public TargetResult saying(String other) {
         return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated);
     }
 
-    /** The same as a node of cluster version 1 can read it. "Superseded" is its word for "the server cannot tell". */
+    /** Returns this result as a node of cluster version 1 can read it. "Superseded" is its word for "the server cannot tell". */
     public TargetResult inFirstVersion() {
         return status == Status.PENDING || status == Status.NOT_VERIFIED
                 ? new TargetResult(backend, index, revision, Status.SUPERSEDED, time, "", skipped, undoneBy, isIsolated)
                 : this;
     }
 
-    /** Whether it is applied, and its message names nothing but what it has overwritten. */
+    /** Whether the change is applied, and the message names nothing but what it has overwritten. */
     public boolean hasOnlyOverwritten() {
         return status == Status.APPLIED
                 && Splitter.on("; ").splitToStream(message).allMatch(part -> part.contains(OVERWRITTEN));

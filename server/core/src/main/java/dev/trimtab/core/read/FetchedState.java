@@ -55,7 +55,7 @@ public record FetchedState(boolean isAsked, List<Gap> gaps) {
                         .toList());
     }
 
-    /** The first gaps, each as one line of ASCII that fits into a header. */
+    /** Returns the first gaps, each as one line of ASCII that fits into a header. */
     public List<String> warnings() {
         return gaps.stream()
                 .limit(WARNINGS_MAX)

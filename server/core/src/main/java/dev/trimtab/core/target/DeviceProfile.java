@@ -37,20 +37,20 @@ public record DeviceProfile(
 
     /** What no setting describes. */
     public enum Habit {
-        /** It answers a Set that fails its commit with the status INTERNAL. */
+        /** The device answers a Set that fails its commit with the status INTERNAL. */
         REFUSES_WITH_INTERNAL,
-        /** It marks deactivated nodes with metadata. */
+        /** The device marks deactivated nodes with metadata. */
         DEACTIVATES,
-        /** It closes a connection after five seconds without a call. */
+        /** The device closes a connection after five seconds without a call. */
         CLOSES_IDLE_CONNECTIONS
     }
 
     /** The elements of a path that are qualified with their module. */
     public enum ModuleNames {
-        /** Only those that would be ambiguous. */
+        /** Only the elements that would be ambiguous name their module. */
         NONE,
         FIRST,
-        /** The first, and each one whose module is not that of its parent. */
+        /** The first element names its module, and so does each element whose module is not that of its parent. */
         RFC7951
     }
 
@@ -65,7 +65,7 @@ public record DeviceProfile(
     public enum GetType {
         CONFIG,
         ALL,
-        /** With a subscription in the mode ONCE, not with Get. */
+        /** The device is read with a subscription in the mode ONCE, not with Get. */
         SUBSCRIBE
     }
 
@@ -139,7 +139,7 @@ public record DeviceProfile(
         return path.isRoot() && lacksRoot();
     }
 
-    /** The same with the single settings that are given, by the names of their leaves. */
+    /** Returns this profile with the single settings that are given, by the names of their leaves. */
     public DeviceProfile with(Function<String, Optional<String>> setting) {
         return new DeviceProfile(
                 setting.apply("origin").orElse(origin),

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe: a reader sees all models of one moment and takes no lock. The transaction service alone adds and removes.
  */
 public final class Models {
-    /** By name, then from the oldest version to the newest. */
+    /** Orders models by name, then from the oldest version to the newest. */
     public static final Comparator<ModelId> ORDER =
             Comparator.comparing(ModelId::name).thenComparing(Models::numbers, Models::compareNumbers);
 
@@ -53,7 +53,7 @@ public final class Models {
         this(system, others, halfOfTheCores());
     }
 
-    /** The same, with what loads large models. */
+    /** Large models are loaded by the executor {@code background}. */
     public Models(ServedModel system, List<ServedModel> others, Executor background) {
         this.background = background;
         this.system = system;
@@ -68,7 +68,7 @@ public final class Models {
         entries = builtIn;
     }
 
-    /** Its threads end when they are idle. */
+    /** The executor's threads end when they are idle. */
     private static Executor halfOfTheCores() {
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         var pool = new ThreadPoolExecutor(
@@ -112,7 +112,7 @@ public final class Models {
         return system;
     }
 
-    /** In the order of names and versions. */
+    /** Returns all models, in the order of names and versions. */
     public Collection<ServedModel> all() {
         return entries.values().stream().map(Entry::served).toList();
     }
@@ -135,7 +135,7 @@ public final class Models {
     }
 
     /**
-     * Empty for a model that the server does not have.
+     * Returns empty for a model that the server does not have.
      *
      * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} while it is being loaded
      */
@@ -147,7 +147,7 @@ public final class Models {
         return findLoaded(id);
     }
 
-    /** Empty also while it is being loaded. */
+    /** Returns empty for an unknown model, and also while the model is being loaded. */
     public Optional<ServedModel> findLoaded(ModelId id) {
         return Optional.ofNullable(entries.get(id)).map(Entry::served);
     }

@@ -35,7 +35,7 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 || (backends != null && changed.stream().anyMatch(backends::mayHaveNotices));
     }
 
-    /** Of a dry run. */
+    /** Returns the notices of a dry run. */
     Notices of(Command command, Notices rendered, Map<TargetId, Candidate.Part> parts) {
         List<SnapshotChange> changes = parts.values().stream()
                 .filter(part -> part.migrated().isEmpty())
@@ -81,7 +81,7 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 .filter(backend -> backend.adapter() != null || backend.deletesOnRemoval());
     }
 
-    /** Of a preview. One that is not valid has only the renderer's. */
+    /** Returns the notices of a preview. An invalid preview has only the renderer's. */
     Notices of(Principal principal, Preview preview) {
         List<SnapshotChange> changes = new ArrayList<>();
         preview.targets()

@@ -69,7 +69,7 @@ record CommandAudit(Audit audit, Targets targets) {
         }
     }
 
-    /** Without the value, and without secret keys. */
+    /** Describes an operation without its value, and without secret keys. */
     private String describe(Operation operation) {
         String verb = switch (operation) {
             case Operation.Delete _ -> "delete";

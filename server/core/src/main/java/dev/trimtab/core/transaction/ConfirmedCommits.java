@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
 /** Confirms and cancels the commits that wait for it, and undoes them at their deadlines. Thread-safe. See ADR 80. */
 public final class ConfirmedCommits {
     private static final Logger log = LoggerFactory.getLogger(ConfirmedCommits.class);
-    /** Its undo asks for no right. As an administrator it gets refusals with nothing hidden. */
+    /** The timer's undo asks for no right. As an administrator it gets refusals with nothing hidden. */
     private static final Principal TIMER = Principal.ofServer("rollback-timer", Source.SERVER);
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -78,7 +78,7 @@ public final class ConfirmedCommits {
     private final CommitLocks locks;
     private final List<Consumer<TargetId>> listeners = new CopyOnWriteArrayList<>();
 
-    /** By the version of the commit's record. */
+    /** The key of a retry is the version of its commit's record. */
     private final Map<Long, Retry> retries = new ConcurrentHashMap<>();
 
     private record Retry(FailureException reason, Instant first, Instant next) {}
@@ -135,7 +135,7 @@ public final class ConfirmedCommits {
                 });
     }
 
-    /** Those of which the principal may see a target, the nearest deadline first. */
+    /** Returns the pending commits of which the principal may see a target, the nearest deadline first. */
     public List<PendingCommit> all(Principal principal) {
         return undecided()
                 .map(stored -> seen(principal, stored))

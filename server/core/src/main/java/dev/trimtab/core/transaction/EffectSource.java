@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the adapters of a target what a change destroys or leaves without effect. Thread-safe; a call blocks for some seconds at most, and does not fail. */
 public interface EffectSource {
-    /** Whether it is worth asking for a target. Answers at once. */
+    /** Whether it is worth asking this source about a target. It answers at once. */
     boolean mayHaveEffects(TargetId target);
 
     /** The destructive effects of a change, whether or not the adapters have it already. */
@@ -22,7 +22,7 @@ public interface EffectSource {
     /** The destructive effects of removing a target. Asked before it is removed. */
     List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUndo, boolean isUnconfirmed);
 
-    /** Whether it is worth asking for the {@link #notices} of a target. Answers at once. */
+    /** Whether it is worth asking this source for the {@link #notices} of a target. Answers at once. */
     default boolean mayHaveNotices(TargetId target) {
         return false;
     }

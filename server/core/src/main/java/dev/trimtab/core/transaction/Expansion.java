@@ -46,7 +46,7 @@ public final class Expansion {
         return selected.computeIfAbsent(selector, _ -> reads.select(principal, selector));
     }
 
-    /** Of the selectors so far. */
+    /** Returns the warnings of the selectors that have been expanded so far. */
     public List<String> warnings() {
         return selected.keySet().stream()
                 .flatMap(one -> reads.warnings(principal, one).stream())

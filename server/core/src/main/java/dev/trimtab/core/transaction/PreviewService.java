@@ -82,7 +82,7 @@ public final class PreviewService {
                 preview.changes());
     }
 
-    /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
+    /** Returns the effects of somebody else's difference, which the principal has to judge and may not be allowed to make. */
     public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
         return effects.arePossible(changes.keySet()) || changes.containsKey(TargetId.SYSTEM)
                 ? effects(principal, preview(principal, changes))

@@ -68,12 +68,12 @@ public final class RollbackService {
         return rollBack(new RollbackCommand(principal, index, comment, "", dryRun), () -> false);
     }
 
-    /** The same, given up as {@link TransactionService#commit(Command, BooleanSupplier)} is. */
+    /** Rolls a transaction back, and gives up as {@link TransactionService#commit(Command, BooleanSupplier)} does. */
     public CommitResult rollBack(RollbackCommand request, BooleanSupplier abandoned) {
         return rollBack(request, null, abandoned);
     }
 
-    /** The same as a confirmed commit, unless {@code confirmation} is null. */
+    /** Rolls a transaction back as a confirmed commit, unless {@code confirmation} is null. */
     public CommitResult rollBack(
             RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
         return rollBack(request, confirmation, false, abandoned);
@@ -131,7 +131,7 @@ public final class RollbackService {
         return undoing(request, false);
     }
 
-    /** The same. With {@code keepsNewer}, a value that has changed since stays, also at a device, and the rest is undone. */
+    /** Returns the command that undoes a transaction. With {@code keepsNewer}, a value that has changed since stays, also at a device, and the rest is undone. */
     public Command undoing(RollbackCommand request, boolean keepsNewer) {
         Principal principal = request.principal();
         long index = request.index();

@@ -149,7 +149,7 @@ public sealed interface Failure {
 
     /** Nothing was changed; the same request may be sent again after {@code retryAfter}. */
     record Unavailable(String dependency, Duration retryAfter) implements Failure {
-        /** While the leadership moves, or no member has it. */
+        /** This is the failure while the leadership moves, or while no member has it. */
         public static final Unavailable LEADER = new Unavailable("the leader of the cluster", Duration.ofSeconds(1));
 
         @Override

@@ -59,7 +59,7 @@ public final class JsonWriter {
         /** RFC 7951, all of what is there and nothing else. */
         public static final Options STRICT = new Options(true, false, Content.ALL, 0);
 
-        /** Without annotations. */
+        /** Creates options that write no annotations. */
         public Options(boolean strict, boolean defaults, Content content, int depth) {
             this(strict, defaults, content, depth, false, null, null);
         }
@@ -68,7 +68,7 @@ public final class JsonWriter {
             return new Options(strict, defaults, content, depth, true, below, order);
         }
 
-        /** The same where nodes below the root have the annotations {@code list}. */
+        /** Returns these options for a tree whose nodes below the root have the annotations {@code list}. */
         public Options below(@Nullable NormalizedNode list) {
             return new Options(strict, defaults, content, depth, annotations, list, order);
         }

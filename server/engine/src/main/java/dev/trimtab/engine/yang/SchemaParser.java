@@ -26,7 +26,7 @@ public final class SchemaParser {
     private static final YangParserConfiguration WITH_PLACES =
             YangParserConfiguration.builder().retainDeclarationReferences(true).build();
 
-    /** For a new model. One that was accepted may need more, since yangtools meets the faults in any order. */
+    /** This bound applies to a new model. One that was accepted may need more, since yangtools meets the faults in any order. */
     private static final int RUNS_MAX = 50;
 
     private final YangParserFactory parsers;

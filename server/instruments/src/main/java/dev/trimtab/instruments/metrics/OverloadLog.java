@@ -69,7 +69,7 @@ final class OverloadLog {
         });
     }
 
-    /** The same for any call. It has other causes too, which those who know them log. */
+    /** Notes the failure of any call. It has other causes too, which those who know them log. */
     void callFailed() {
         if (isDue(nextOfCalls)) {
             background.execute(() -> {

@@ -27,7 +27,7 @@ public final class Events {
 
     private final EventSources sources;
     private final int readersMax;
-    /** For each reader that is open the subject that reads; guarded by itself. */
+    /** Holds the subject of each open reader. It is guarded by itself. */
     private final Multiset<String> open = HashMultiset.create();
 
     /** @param readersMax most readers at a time; a subject gets another one only while it has fewer than are free */

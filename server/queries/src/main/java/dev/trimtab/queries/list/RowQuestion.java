@@ -59,10 +59,10 @@ public final class RowQuestion {
     public interface Row {
         String path();
 
-        /** By the names of the columns; a leaf without a value is left out. */
+        /** Returns the values by the names of their columns. A leaf without a value is left out. */
         Map<String, String> values();
 
-        /** One of them. */
+        /** Returns the value of one column. */
         default @Nullable String value(String column) {
             return values().get(column);
         }
@@ -167,7 +167,7 @@ public final class RowQuestion {
                         Objects.requireNonNull(byModel.get(target.model())).ask(target, unreadable));
     }
 
-    /** The same from other data, with the same rights. */
+    /** Answers the question from other data, with the same rights. */
     public Result ask(VisibleTarget target, AnswerSource.Data data) {
         TargetSnapshot configuration = data.configuration();
         if (configuration == null) {

@@ -78,7 +78,7 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
         return values;
     }
 
-    /** Empty for an identity of a module that the model only imports from. */
+    /** Returns empty for an identity of a module that the model only imports from. */
     private Optional<String> canonical(LeafType type, QName identity) {
         String module = visible.model()
                 .schema()

@@ -45,7 +45,7 @@ public final class ChangeRequests {
     /** Finds the reviewers who commit an author's requests. The answer is not cached. */
     @FunctionalInterface
     public interface Reviewers {
-        /** Empty for an author who is not known. */
+        /** Returns who may review for an author, or empty if the author is not known. */
         Optional<Predicate<Principal>> of(String author);
     }
 
@@ -85,7 +85,7 @@ public final class ChangeRequests {
         return gate;
     }
 
-    /** Empty if there is no such request. Asks for no right. */
+    /** Returns empty if there is no such request. It checks no right. */
     public Optional<Status> status(String id) {
         return requests.find(id).map(Stored::status);
     }

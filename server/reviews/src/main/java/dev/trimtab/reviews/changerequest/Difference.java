@@ -80,7 +80,7 @@ public record Difference(
                 .with(change.lineage());
     }
 
-    /** The same for a proposal, whose deletes are guesses too: an answer that nothing changes would tell what is absent. */
+    /** Returns the difference of a proposal, whose deletes are guesses too: an answer that nothing changes would tell what is absent. */
     static Difference ofProposal(Write write, Authorizer authorizer) {
         Difference all = of(write, authorizer).sorted(write);
         Command command = write.command();
@@ -122,7 +122,7 @@ public record Difference(
         }
     }
 
-    /** Whether it has these values before and after, whoever writes them. */
+    /** Whether the difference has these values before and after, whoever writes them. */
     boolean hasSameValues(Map<TargetId, TargetChange> others) {
         return digestOf(changes).equals(digestOf(others));
     }
@@ -145,7 +145,7 @@ public record Difference(
         return callInput.isEmpty() ? "change" : "call";
     }
 
-    /** The same with its edits in an order that does not depend on the order of the operations. */
+    /** Returns the difference with its edits in an order that does not depend on the order of the operations. */
     public Difference sorted(Write write) {
         SortedMap<TargetId, TargetChange> sorted = new TreeMap<>();
         write.parts()
@@ -160,7 +160,7 @@ public record Difference(
         return all;
     }
 
-    /** Its targets without those that only services change; all of them if there are no others. */
+    /** Returns the targets without those that only services change; all of them if there are no others. */
     public SortedSet<TargetId> ownTargets() {
         SortedSet<TargetId> own = new TreeSet<>(guesses.keySet());
         own.addAll(

@@ -101,7 +101,7 @@ public record ChangeSet(
                     isMasked.get());
         }
 
-        /** The same as somebody may see it. */
+        /** Returns this change as somebody may see it. */
         Change shown(Operation shownOperation, @Nullable String shownBefore) {
             return new Change(number, shownOperation, shownBefore, within, secrets, isErased);
         }
@@ -122,12 +122,12 @@ public record ChangeSet(
         return HexFormat.of().formatHex(id);
     }
 
-    /** As much of a comment as a title can take. */
+    /** Returns as much of a comment as a title can take. */
     public static String titleOf(String comment) {
         return comment.substring(0, Math.min(comment.length(), ChangeSets.TITLE_CHARS_MAX));
     }
 
-    /** The same with masks in the place of erased secrets. */
+    /** Returns this change set with masks in the place of erased secrets. */
     ChangeSet erased(BiFunction<Operation, String, String> eraser) {
         return new ChangeSet(
                 id,
@@ -139,7 +139,7 @@ public record ChangeSet(
                 lineages);
     }
 
-    /** Its size in the store. */
+    /** Returns the change set's size in the store. */
     public int bytes() {
         return ChangeSetCodec.encode(this).length;
     }

@@ -104,7 +104,7 @@ final class ChangeSetCodec {
         out.writeStringField(strict ? "strict" : "value", new String(text, StandardCharsets.UTF_8));
     }
 
-    /** When the change set was edited last; reads no more than that. */
+    /** Returns when the change set was edited last, and decodes no more than that. */
     static Instant edited(byte[] bytes) {
         try (JsonParser in = JSON.createParser(bytes)) {
             while (in.nextToken() != null) {

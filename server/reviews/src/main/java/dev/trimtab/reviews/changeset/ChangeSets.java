@@ -350,7 +350,7 @@ public final class ChangeSets {
     }
 
     /**
-     * The same, with a last word on the transaction.
+     * Commits a change set, with a last word on the transaction.
      *
      * @param confirm gives the result, or throws {@code Refused}; if the transaction is undone by then, the change set is there again
      */

@@ -108,7 +108,7 @@ public record Evidence(
                 : TargetResult.Status.APPLIED;
     }
 
-    /** For the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */
+    /** Returns a remark for the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */
     public String remark() {
         List<String> parts = new ArrayList<>();
         if (!differing.isEmpty()) {

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * read that fails never fails the change. Not thread-safe. Source: ADR 115.
  */
 public final class ReadBack {
-    /** With their pauses, they outlast a limit that counts the calls of one minute. */
+    /** With their pauses, so many retries outlast a limit that counts the calls of one minute. */
     private static final int THROTTLED_RETRIES = 10;
 
     private final DeliveryState state;
@@ -167,7 +167,7 @@ public final class ReadBack {
         return leftBehind;
     }
 
-    /** Empty if the device cannot be read. */
+    /** Returns empty if the device cannot be read. */
     private Optional<Reading> compare(TargetSnapshot intended, Plan plan, Before before)
             throws BackendUnavailableException {
         List<Path> places =

@@ -38,7 +38,7 @@ public final class StartupSaver {
     /** Whether the device may have got a change since the last save. It is stored, so that the next leader saves. */
     private boolean isUnsaved;
 
-    /** Whether that is only because of the Set of this round. */
+    /** Whether the device has unsaved changes only because of the Set of this round. */
     private boolean isFirstChange;
 
     private Instant nextTry = Instant.MIN;

@@ -215,12 +215,12 @@ public interface Backend extends AutoCloseable {
                     .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
         }
 
-        /** For an adapter that destroys nothing. */
+        /** Creates the features of an adapter that destroys nothing. */
         public Features(boolean wantsEachTransaction, boolean hasPreview) {
             this(wantsEachTransaction, hasPreview, false, false);
         }
 
-        /** For an adapter that answers a change when its systems have it. */
+        /** Creates the features of an adapter that answers a change when its systems have it. */
         public Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
             this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false);
         }
@@ -266,7 +266,7 @@ public interface Backend extends AutoCloseable {
         public static final Forecast NONE = new Forecast(List.of(), List.of());
     }
 
-    /** Whether it has announced itself as an adapter, which may have a {@link #forecast}. */
+    /** Whether the backend has announced itself as an adapter, which may have a {@link #forecast}. */
     default boolean mayForecast() {
         return false;
     }

@@ -33,12 +33,12 @@ public final class BackendUnavailableException extends Exception {
         return exception;
     }
 
-    /** Whether it was made by {@link #throttled}. */
+    /** Whether this exception was made by {@link #throttled}. */
     public boolean isThrottled() {
         return throttled;
     }
 
-    /** Whether it was made by {@link #unfinished}. */
+    /** Whether this exception was made by {@link #unfinished}. */
     public boolean isUnfinished() {
         return unfinished;
     }

@@ -15,7 +15,7 @@ public interface Connector {
      */
     Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession);
 
-    /** The same for a backend that is known by an {@linkplain Backend#identity identity}. Its pinned key then counts behind a renamed proxy. */
+    /** Connects to a backend that is known by an {@linkplain Backend#identity identity}. Its pinned key then counts behind a renamed proxy. */
     default Backend connect(
             TargetId target, ConnectionSettings settings, Supplier<String> identity, Runnable onSession) {
         return connect(target, settings, onSession);

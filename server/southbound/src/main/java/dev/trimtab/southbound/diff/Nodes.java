@@ -130,7 +130,7 @@ public final class Nodes {
                 .anyMatch(at -> at.equals(top) || list(at).equals(top));
     }
 
-    /** The same for any of several paths. */
+    /** Whether a path is at or below any of several paths. */
     public static boolean isWithin(Path path, Set<Path> tops) {
         return !tops.isEmpty()
                 && Stream.iterate(path, at -> !at.isRoot(), Path::parent)
@@ -246,7 +246,7 @@ public final class Nodes {
         return repeatsKey(leaf.instance().schema());
     }
 
-    /** The same for a leaf of a model. */
+    /** Whether a leaf of a model repeats a key of its entry. */
     public static boolean repeatsKey(SchemaNode schema) {
         SchemaNode list = schema.parent();
         while (list != null && list.kind() != SchemaNode.Kind.LIST) {

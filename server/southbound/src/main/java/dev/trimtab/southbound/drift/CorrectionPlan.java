@@ -30,7 +30,7 @@ public record CorrectionPlan(
         };
     }
 
-    /** The same if the device's own host keys are imported first. */
+    /** Returns this plan for the case that the device's own host keys are imported first. */
     public CorrectionPlan keeping(List<Path> hostKeys) {
         return hostKeys.isEmpty()
                 ? this

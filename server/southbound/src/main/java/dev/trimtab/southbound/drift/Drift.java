@@ -76,7 +76,7 @@ public record Drift(
                 compared.hasLostMost());
     }
 
-    /** The same without the differences in some places. */
+    /** Returns this drift without the differences in some places. */
     Drift without(List<Path> places) {
         List<Edit> rest = edits.stream()
                 .filter(edit -> !Nodes.isWithin(edit.path(), Set.copyOf(places)))

@@ -95,7 +95,7 @@ public final class DriftWatch implements Controller {
     private long looks;
     /** Comparisons that have begun. */
     private long begun;
-    /** When a backend that differs was given everything the last time. */
+    /** At this time, a backend that differs was last given everything. */
     private Instant corrected = Instant.MIN;
 
     /** Pause after a comparison that got no answer. */

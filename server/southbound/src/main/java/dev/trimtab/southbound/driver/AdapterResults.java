@@ -63,7 +63,7 @@ final class AdapterResults {
         added = remarks().filter(remark -> !before.contains(remark)).toList();
     }
 
-    /** It is not known what the adapter got last. */
+    /** Notes that it is not known what the adapter got last. */
     void lostTrack() {
         refused = null;
     }
@@ -129,7 +129,7 @@ final class AdapterResults {
     }
 
     /**
-     * The same of a transaction that an earlier reconciler has sent. Which remarks it added is not known any more, so it gets those of the
+     * Returns the exceptions of a transaction that an earlier reconciler has sent. Which remarks it added is not known any more, so it gets those of the
      * nodes that it edited, and the newest one gets all.
      */
     String exceptions(TargetResult earlier, TargetSnapshot sent) {

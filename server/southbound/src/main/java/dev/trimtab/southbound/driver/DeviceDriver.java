@@ -64,7 +64,7 @@ final class DeviceDriver implements Driver {
     /** The session in which the device was asked who it is. */
     private long begun;
 
-    /** Null unless the device waits for a confirmation. */
+    /** This is null unless the device waits for a confirmation. */
     private @Nullable Provisional provisional;
 
     /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */

@@ -316,7 +316,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                 : ""));
     }
 
-    /** It deletes nothing. After a repeated import it brings back values that the device does not have. */
+    /** The undo of an import deletes nothing. After a repeated import it brings back values that the device does not have. */
     private Stream<String> undoneImport(LoggedChange logged) {
         if (!logged.isImportAt(state().id()) || !logged.lineage().isUndo()) {
             return Stream.empty();

@@ -57,7 +57,7 @@ public interface Driver {
     /** Whether there is something to send even without a new revision. */
     boolean hasWork(Instant now);
 
-    /** When {@link #hasWork} may become true by itself. */
+    /** Returns when {@link #hasWork} may become true by itself. */
     Optional<Instant> nextDue(Instant now);
 
     /** The part of a goal that is sent next. */

@@ -52,7 +52,7 @@ public final class Hold {
         UNDONE_REMOVAL(Cause.OTHER, "the undo of its removal"),
         MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import"),
-        /** Its identity has changed, and it has not been read since. */
+        /** The backend's identity has changed, and the backend has not been read since. */
         UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
         REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
         EXCHANGED(Cause.ANOTHER, "its last connection");

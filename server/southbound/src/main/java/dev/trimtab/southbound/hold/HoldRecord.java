@@ -38,7 +38,7 @@ record HoldRecord(
     enum Reading {
         DONE,
         UNREAD,
-        /** It was corrected while it was unread, and is released after one more try to read it. */
+        /** The backend was corrected while it was unread, and is released after one more try to read it. */
         CORRECTED
     }
 

@@ -46,7 +46,7 @@ public final class DeviceComparison {
     private final List<Edit> additions = new ArrayList<>();
     private final List<Path> unknown = new ArrayList<>();
 
-    /** False if the environment, the device's habits or a further read may have had a part in the result. */
+    /** This is false if the environment, the device's habits or a further read may have had a part in the result. */
     private boolean isRepeatable;
 
     private DeviceComparison(DeliveryState state, TargetSnapshot given, PresentTree present) {
@@ -61,10 +61,10 @@ public final class DeviceComparison {
         /** The top nodes in which we have, or had, something. */
         OURS(false, false),
 
-        /** All of a device that may never have got the configuration. */
+        /** The whole device is compared, since it may never have got the configuration. */
         HELD(true, false),
 
-        /** All of it, and whatever others have configured is a difference. */
+        /** The whole device is compared, and whatever others have configured is a difference. */
         EXCLUSIVE(false, true),
         HELD_EXCLUSIVE(true, true);
 

@@ -78,7 +78,7 @@ public record DeviceConfiguration(
                 state.policy().isExclusive());
     }
 
-    /** As a configuration of the same target. */
+    /** Returns the device's values as a configuration of the same target. */
     public TargetSnapshot snapshot(TargetSnapshot like) {
         return Nodes.written(Nodes.empty(like), List.of(new Edit.Put(Path.ROOT, json, null)));
     }
@@ -125,7 +125,7 @@ public record DeviceConfiguration(
                 .collect(Collectors.toSet());
     }
 
-    /** The same for a target in which services have values. */
+    /** Returns this configuration for a target in which services have values. */
     public DeviceConfiguration beside(Claims claims, TargetSnapshot present) {
         return claims.isEmpty()
                 ? this

@@ -200,7 +200,7 @@ public final class DeviceReads {
         return beforeWriting(places, List.of(), intended);
     }
 
-    /** The same, with some entries that the device is expected to have. */
+    /** Reads the places before a write, with some entries that the device is expected to have. */
     public PresentTree beforeWriting(List<Path> places, List<Path> entries, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = intended.model();
@@ -278,7 +278,7 @@ public final class DeviceReads {
         return decode(intended.model(), readAll(configurations, List.of(), intended), intended.root());
     }
 
-    /** The same before it is decoded, and in the top nodes of some paths. */
+    /** Reads the top nodes of some configurations and of further paths, without decoding them. */
     List<Reading> readAll(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<Reading> readings = new ArrayList<>();
@@ -296,7 +296,7 @@ public final class DeviceReads {
         return readings;
     }
 
-    /** All that the device has configured, in one request. */
+    /** Reads all that the device has configured, in one request. */
     public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
         return decode(intended.model(), read(Path.ROOT), intended.root());
     }

@@ -43,7 +43,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
         return MASK.matcher(json).matches();
     }
 
-    /** The same where the node is known. */
+    /** Whether a value of a known node is a mask. */
     public static boolean isMask(SchemaNode node, String json) {
         return node.kind() == SchemaNode.Kind.LEAF && isMask(json) && !isAccessRule(node);
     }
@@ -98,7 +98,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
         return value instanceof Value.Text(String text) && isMask('"' + text + '"');
     }
 
-    /** The same without any of these leaves, since no list has every mask. */
+    /** Returns a device's configuration without any of these leaves, since no list has every mask. */
     public PresentTree withoutAny(LoadedModel model, PresentTree present) {
         return without(model, present, _ -> true);
     }

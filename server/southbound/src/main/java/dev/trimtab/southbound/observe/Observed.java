@@ -79,7 +79,7 @@ public sealed interface Observed {
             return Stream.concat(edits.stream(), unfit.stream());
         }
 
-        /** The same with more differences. */
+        /** Returns this comparison with more differences. */
         public Compared with(List<Edit> more) {
             return new Compared(
                     Stream.concat(edits.stream(), more.stream()).distinct().toList(),

@@ -35,12 +35,12 @@ public final class Backlog {
 
     private long answered;
 
-    /** The last request of a user, with its value of {@link #asked}. */
+    /** This user has made the last request, at the value {@code requested} of {@link #asked}. */
     private @Nullable Principal requester;
 
     private long requested;
 
-    /** The last such request that the backend has refused. */
+    /** This is the last request of a user that the backend has refused. */
     private long refused;
 
     private boolean isForced;
@@ -91,7 +91,7 @@ public final class Backlog {
             return requester == null ? Correction.AUTOMATIC : isForced ? Correction.FORCED : Correction.REQUESTED;
         }
 
-        /** Without the steps that come after a configuration. */
+        /** Returns these steps without those that come after a configuration. */
         public Waiting upTo(TargetSnapshot last) {
             return new Waiting(
                     steps.stream()
@@ -154,7 +154,7 @@ public final class Backlog {
         signal();
     }
 
-    /** The same for a user. */
+    /** Requests a correction for a user. */
     public synchronized void correct(Principal user, boolean mayDeleteMost) {
         isForced = mayDeleteMost;
         isRequestLast = true;

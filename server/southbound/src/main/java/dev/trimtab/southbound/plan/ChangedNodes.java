@@ -90,7 +90,7 @@ record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> plac
         });
     }
 
-    /** Each of them as it is afterwards. */
+    /** Returns each changed node as it is afterwards. */
     List<Node> values() {
         Map<Path, Node> nodes = new LinkedHashMap<>();
         walk(at -> {

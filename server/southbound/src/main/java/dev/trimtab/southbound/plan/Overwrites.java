@@ -323,7 +323,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 && !present.isUnreadable(at.path());
     }
 
-    /** No password is stored. */
+    /** Returns the node as it may be stored, since no password is. */
     Node storable(Node node) {
         return node.kind() == Kind.VALUE && !isStorable(PathResolver.logged(intended.model(), node.path()), node)
                 ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())

@@ -94,7 +94,7 @@ public record Plan(
         return next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
     }
 
-    /** Whether it changes an order at the device that none of the sent configurations has. */
+    /** Whether the plan changes an order at the device that none of the sent configurations has. */
     private boolean movesOthers(Node order) {
         List<String> shown = order.text().lines().toList();
         Set<String> kept = Set.copyOf(entries(to(), order.path()));
@@ -112,7 +112,7 @@ public record Plan(
         return ChangedNodes.order(configuration, list, list).text().lines().toList();
     }
 
-    /** The same for one of its changes. */
+    /** Returns the conflicts of one change of the plan. */
     public Stream<Node> conflicts(Replay.Saving saving) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
         Stream.concat(saving.nodes().orElse(List.of()).stream(), saving.named().stream())

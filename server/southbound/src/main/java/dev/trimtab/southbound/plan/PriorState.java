@@ -86,7 +86,7 @@ public final class PriorState {
         return prior.read().isEmpty() ? List.of() : new PriorState(present, change, prior).restored();
     }
 
-    /** For a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
+    /** Creates the state for a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
     private PriorState(TargetSnapshot present, TargetChange change, PriorValues prior) {
         this.sent = List.of(present);
         this.claims = Claims.NONE;
@@ -153,7 +153,7 @@ public final class PriorState {
         return lists;
     }
 
-    /** Empty if it has no value of its own, or does not fit the model since a migration. */
+    /** Returns empty if the node has no value of its own, or does not fit the model since a migration. */
     static Optional<Match> decode(LoadedModel model, NodeKey node, Saved saved) {
         try {
             Instance at = PathResolver.resolve(model, node.path());

@@ -379,7 +379,7 @@ public final class Replay {
                         .isPresent();
     }
 
-    /** Their leaf-lists are merged, and their entries keep their positions. */
+    /** The leaf-lists of services are merged, and their entries keep their positions. */
     private List<Node> ofServices(LoggedChange change, List<TargetSnapshot> earlier, Optional<PresentTree> present) {
         Overwrites all = named.get(change.revision());
         Predicate<Path> isRendered = change.change().rendered();

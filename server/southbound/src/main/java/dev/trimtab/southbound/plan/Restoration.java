@@ -90,12 +90,12 @@ public record Restoration(
                 !unwritten.isEmpty());
     }
 
-    /** The same with some drift at both ends of the route, so that the change leaves it as it is. */
+    /** Returns this restoration with some drift at both ends of the route, so that the change leaves it as it is. */
     Restoration keeping(List<Node> drift) {
         return between(drift, drift, drift.stream().map(Node::path).toList(), List.of());
     }
 
-    /** The same with other values of some nodes at its start and at its end. */
+    /** Returns this restoration with other values of some nodes at its start and at its end. */
     Restoration between(List<Node> starts, List<Node> ends, List<Path> differing, Collection<Path> touched) {
         if (starts.isEmpty() && ends.isEmpty()) {
             return this;
@@ -111,7 +111,7 @@ public record Restoration(
         return new Restoration(other, restored, released, unrestored, all, savings, hasImport);
     }
 
-    /** The same for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */
+    /** Returns this restoration for a device that lacks some entries. It gets the configured ones whole, and nothing in the others. */
     Restoration lacking(Set<Path> entries, TargetSnapshot configuration, List<Node> overwritten) {
         List<Edit> deletes =
                 entries.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
@@ -142,7 +142,7 @@ public record Restoration(
     }
 
     /**
-     * Whether it leaves what an import had taken at an exclusive device, where the next replacement would delete that. A correction that
+     * Whether the restoration leaves what an import had taken at an exclusive device, where the next replacement would delete that. A correction that
      * a user has requested after all of the changes deletes it.
      */
     public boolean releasesExclusive(DeliveryState state, Goal goal, Supplier<List<LoggedChange>> changes) {
@@ -155,7 +155,7 @@ public record Restoration(
                                         || one.lineage().undone().equals(Revision.NONE)));
     }
 
-    /** The same for a backend that counts as having the start of the route. */
+    /** Returns this restoration for a backend that counts as having the start of the route. */
     Restoration asDifference() {
         var difference = new Route(route.from(), route.to(), route.touched(), false);
         return new Restoration(difference, restored, released, unrestored, drifted, savings, hasImport);

@@ -51,7 +51,7 @@ public final class SharedDeviceDiff {
     private final List<TargetSnapshot> from;
     private final TargetSnapshot intended;
 
-    /** The same without the values that the device has as their hash. Each write would make another hash. */
+    /** This is the configuration without the values that the device has as their hash. Each write would make another hash. */
     private final TargetSnapshot unwritten;
 
     private final List<Path> places;
@@ -67,7 +67,7 @@ public final class SharedDeviceDiff {
     /** Where owned lists lose what others have in them. */
     private final Set<Path> cleared;
 
-    /** All that goes, but for the entries that move. */
+    /** These are all the nodes that are deleted, but for the entries that move. */
     private final Set<Path> deleted = new LinkedHashSet<>();
 
     private final ServiceLists serviceLists;

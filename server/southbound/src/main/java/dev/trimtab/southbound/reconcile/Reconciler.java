@@ -168,7 +168,7 @@ public final class Reconciler {
         return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
     }
 
-    /** False while there is none. */
+    /** Returns false while there is no session with the backend. */
     private boolean followSession() throws InterruptedException {
         long present = backend.session();
         if (present != 0 && present == session) {

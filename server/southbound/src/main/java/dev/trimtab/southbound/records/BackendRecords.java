@@ -17,7 +17,7 @@ public record BackendRecords(
     static final String PRIOR = "services/prior/";
     static final String POSITIONS = "services/positions/";
 
-    /** It shares the quota of the facts. No target has such a name. */
+    /** These records share the quota of the facts. No target has such a name. */
     static final String DELETIONS = FACTS + "#deleted/";
 
     static final String IMPORTS = FACTS + "#imported/";

@@ -59,7 +59,7 @@ public record DeliveryState(
         }
     }
 
-    /** The same with only some of the late Sets. */
+    /** Returns this state with only some of the late Sets. */
     public DeliveryState keepingLate(Predicate<TargetSnapshot> isKept) {
         List<TargetSnapshot> late = sent.late().stream().filter(isKept).toList();
         Set<Revision> revisions = late.stream().map(TargetSnapshot::revision).collect(Collectors.toSet());

@@ -42,7 +42,7 @@ public final class DeviceMemory {
     private final Table<Fact> table;
     private final BackendId backend;
 
-    /** By the text of their paths, so that those below a place are a range. */
+    /** The facts are sorted by the text of their paths, so that those below a place are a range. */
     private final NavigableMap<String, Fact> facts = new TreeMap<>();
 
     private long version;

@@ -81,12 +81,12 @@ public final class LateSets {
                 (_, late) -> new Late(change.apply(late.sent()), late.deletes(), late.due(), late.isRepaired()));
     }
 
-    /** Whether one may still overwrite something of this revision. */
+    /** Whether a late Set may still overwrite something of this revision. */
     public synchronized boolean threaten(Revision confirmed) {
         return open().anyMatch(late -> !late.sent().revision().equals(confirmed));
     }
 
-    /** When the next one after {@code now} is due. */
+    /** Returns when the next late Set after {@code now} is due. */
     public synchronized Optional<Instant> nextDue(Instant now) {
         return open().map(Late::due).filter(now::isBefore).min(Comparator.naturalOrder());
     }

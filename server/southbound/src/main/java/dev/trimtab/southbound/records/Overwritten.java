@@ -37,7 +37,7 @@ public final class Overwritten {
         /** A list entry or a container with presence existed. */
         ENTRY,
         ABSENT,
-        /** It could not be read, or is a password. Of a secret that may be readable, the text has the JSON, or {@code null}. */
+        /** The value could not be read, or is a password. Of a secret that may be readable, the text has the JSON, or {@code null}. */
         UNKNOWN,
         /** An ordered list, with the paths of its entries on a line each. */
         ORDER
@@ -86,7 +86,7 @@ public final class Overwritten {
         return since;
     }
 
-    /** Empty if it is unknown what the device had. */
+    /** Returns empty if it is unknown what the device had. */
     public Optional<List<Node>> by(BackendId backend, Revision revision) {
         List<Table.Row<byte[]>> rows = table.rows(prefix(backend, revision));
         return rows.isEmpty()

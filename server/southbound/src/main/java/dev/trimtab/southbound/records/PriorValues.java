@@ -60,9 +60,9 @@ public final class PriorValues {
     /** The reason why a saved node is covered. The names are stored. */
     public enum Cover {
         SERVICE,
-        /** It is restored only if a claim comes back first, as by the undo of a detach. */
+        /** The value is restored only if a claim comes back first, as by the undo of a detach. */
         PERSON,
-        /** It is on its way back to the device. */
+        /** The value is on its way back to the device. */
         NOTHING
     }
 
@@ -113,7 +113,7 @@ public final class PriorValues {
         return Stream.concat(table.find(target.value()).stream(), table.rows(target + "/").stream());
     }
 
-    /** In their order, which is that of the entries of ordered lists. */
+    /** Encodes the values in their order, which is that of the entries of ordered lists. */
     private static JsonNode encode(Map<NodeKey, Saved> values) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         values.forEach((node, saved) -> {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Each reconciler has its own, which begins where the one before it ended.
  */
 public final class SentRevisions {
-    /** With more than these, nothing new is sent until the backend answers. */
+    /** With more unanswered snapshots than these, nothing new is sent until the backend answers. */
     static final int SNAPSHOTS_MAX = 100;
 
     /** Kept for an adapter that is this server's alone. */

@@ -70,7 +70,7 @@ public final class SentRevisionsByBackend {
         return now;
     }
 
-    /** All of them, each once, also of backends whose reconciler has not begun. */
+    /** Returns all sent snapshots, each once, also those of backends whose reconciler has not begun. */
     public synchronized Collection<TargetSnapshot> all() {
         Map<Map.Entry<TargetId, Revision>, TargetSnapshot> all = new LinkedHashMap<>();
         Stream.concat(

@@ -207,7 +207,7 @@ public final class StateReport {
                 .toList());
     }
 
-    /** The first few paths, for a message. */
+    /** Names the first few paths, for a message. */
     public static String listed(List<Path> nodes) {
         String first = nodes.stream().limit(LISTED_MAX).map(Path::toString).collect(Collectors.joining(", "));
         return nodes.size() > LISTED_MAX ? first + " and " + (nodes.size() - LISTED_MAX) + " more" : first;
@@ -223,7 +223,7 @@ public final class StateReport {
         return clock.instant().minus(SETTLING).isBefore(differed);
     }
 
-    /** For {@link #drift}; asked before a comparison begins. */
+    /** Returns the count that {@link #drift} needs. Ask for it before a comparison begins. */
     public synchronized long doubts() {
         return doubts;
     }

@@ -32,7 +32,7 @@ record SystemHealth(
     private static final int ALARM_NAME_MAX = 100;
     private static final int ALARM_TEXT_MAX = 1024;
 
-    /** From the best to the worst. */
+    /** The statuses are ordered from the best to the worst. */
     enum Status {
         IN_SYNC("in-sync"),
         NOT_VERIFIED("not-verified"),
@@ -46,7 +46,7 @@ record SystemHealth(
             this.text = text;
         }
 
-        /** As the model writes it. */
+        /** Returns the status as the model writes it. */
         String text() {
             return text;
         }

@@ -123,7 +123,7 @@ public final class SystemsBehind implements ReportListener {
                 && element.keys().containsKey("name");
     }
 
-    /** One alarm of a system, which is made if it is new. */
+    /** Returns one alarm of a system, and makes it if it is new. */
     private ObjectNode alarm(String system, PathElement entry) {
         String name = entry.keys().getOrDefault("name", "");
         ObjectNode leaves = leaves(system);

@@ -149,7 +149,7 @@ public final class RaftMember implements AutoCloseable {
                 : Optional.ofNullable(division.getRaftConf().getPeer(leader)).map(Peer::of);
     }
 
-    /** On a leader, how long each follower has not answered; otherwise empty. */
+    /** On a leader, returns how long each follower has not answered. Elsewhere the map is empty. */
     public Map<Peer, Duration> silences() {
         return connections.silences();
     }
@@ -180,13 +180,13 @@ public final class RaftMember implements AutoCloseable {
         return info.isLeader() && info.isAlive() && info.getCurrentTerm() == term;
     }
 
-    /** False after Ratis has closed itself, as it does for a member that was removed, and after some faults. */
+    /** Returns false after Ratis has closed itself, as it does for a member that was removed, and after some faults. */
     public boolean isRunning() {
         return info.isAlive();
     }
 
     /**
-     * Whether it should have stood for election long ago. Ratis waits while a message of the leader is being handled, and does not count off one
+     * Whether this member should have stood for election long ago. Ratis waits while a message of the leader is being handled, and does not count off one
      * that has failed.
      */
     public boolean missesElection(Duration silence) {

@@ -33,7 +33,7 @@ final class RatisConnections {
     private final RatisMachine machine;
     private final Duration silenceMax;
 
-    /** Since when each member's connection has had its chance. */
+    /** Holds the time since which each member's connection has had its chance to answer. */
     private final Map<RaftPeerId, Long> since = new HashMap<>();
 
     private State state = new State(0, Role.WITHOUT_LEADER);
@@ -57,7 +57,7 @@ final class RatisConnections {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** On a leader, how long each follower has not answered; otherwise empty. Thread-safe. */
+    /** On a leader, returns how long each follower has not answered. Elsewhere the map is empty. Thread-safe. */
     Map<RaftMember.Peer, Duration> silences() {
         Map<RaftMember.Peer, Duration> silences = new HashMap<>();
         for (ServerRpcProto follower :

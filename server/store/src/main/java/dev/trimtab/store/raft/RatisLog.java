@@ -39,7 +39,7 @@ final class RatisLog implements ReplicatedLog {
     private final RaftSettings settings;
     private final Semaphore inFlight;
     private final ReentrantLock confirming = new ReentrantLock();
-    /** When the newest entry that has committed was proposed. */
+    /** Holds the time at which the newest committed entry was proposed. */
     private final AtomicLong confirmed = new AtomicLong(System.nanoTime() - LEASE_NANOS);
 
     private volatile long term;

@@ -29,7 +29,7 @@ public interface ClientContext {
         return Optional.empty();
     }
 
-    /** Empty until a change that its system accepted as a whole has made the object the adapter's own. */
+    /** Returns empty until a change that its system accepted as a whole has made the object the adapter's own. */
     default Optional<Ownership> ownership(ObjectKey key) {
         return Optional.empty();
     }

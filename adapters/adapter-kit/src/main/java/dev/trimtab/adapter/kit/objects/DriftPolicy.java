@@ -36,7 +36,7 @@ final class DriftPolicy {
         reporting.addAll(storage.read(REPORTS).keySet());
     }
 
-    /** One thread at a time for each target. */
+    /** For each target, only one thread at a time may call this. */
     void set(TargetId target, boolean reports) throws BackendUnavailableException {
         if (reports != corrects(target)) {
             return;

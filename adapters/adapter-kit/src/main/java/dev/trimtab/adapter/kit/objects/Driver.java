@@ -190,7 +190,7 @@ final class Driver {
         }
     }
 
-    /** One plan on its way to an endpoint. */
+    /** A run delivers one plan to an endpoint. */
     private final class Run {
         private final TargetId target;
         private final Ledger ledger;

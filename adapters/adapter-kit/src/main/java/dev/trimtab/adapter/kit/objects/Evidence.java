@@ -65,7 +65,7 @@ record Evidence(SharedClient client, Ledgers ledgers, Routes routes, AllowedHost
                                 .isEmpty());
     }
 
-    /** Those of some objects that a route shows as they were sent, to whatever system. */
+    /** Returns the objects that a route shows as they were sent, to whatever system. */
     List<WantedObject> shown(TargetId target, URI route, List<WantedObject> objects) throws BackendException {
         Map<ObjectKey, JsonNode> held = read(target, route, objects);
         return objects.stream()

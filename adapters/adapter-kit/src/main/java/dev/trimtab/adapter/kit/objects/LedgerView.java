@@ -85,7 +85,7 @@ sealed class LedgerView permits Ledger {
         return List.copyOf(index.at(system).present());
     }
 
-    /** Those of them that are in the scope of a goal. */
+    /** Returns the objects at a system that are in the scope of a goal. */
     synchronized List<ObjectKey> present(URI system, Goal goal) {
         Set<ObjectKey> scope = goal.scope();
         return scope == null
@@ -130,7 +130,7 @@ sealed class LedgerView permits Ledger {
                 entry -> Optional.ofNullable(entry.borrowed()).map(Borrowed::found));
     }
 
-    /** Those of these objects that are to be released, as they were found, where that is known. */
+    /** Returns the objects that are to be released, as they were found, where that is known. */
     synchronized List<WantedObject> originals(URI system, List<ObjectKey> keys) {
         return objects(
                 system,
@@ -158,7 +158,7 @@ sealed class LedgerView permits Ledger {
         return index.key(kind, endpoint, identifier);
     }
 
-    /** Empty unless a change that its system accepted as a whole has made the object the adapter's own. */
+    /** Returns empty unless a change that its system accepted as a whole has made the object the adapter's own. */
     synchronized Optional<Ownership> ownership(ObjectKey key) {
         return Optional.ofNullable(entries.get(key))
                 .filter(entry -> entry.settled() != null)
@@ -263,7 +263,7 @@ sealed class LedgerView permits Ledger {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::settled);
     }
 
-    /** Those of these objects that are not at their systems, as far as the ledger knows. */
+    /** Returns the objects that are not at their systems, as far as the ledger knows. */
     synchronized Set<ObjectKey> missing(Collection<WantedObject> objects) {
         return objects.stream()
                 .map(WantedObject::key)

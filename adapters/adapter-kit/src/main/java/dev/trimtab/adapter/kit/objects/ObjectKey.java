@@ -32,7 +32,7 @@ public record ObjectKey(ObjectKind kind, URI endpoint, String name) implements C
     }
 
     /**
-     * Whether it stands for an object whose key another has taken by a {@linkplain SystemClient#movesInPlace move}. Only its identifier
+     * Whether this key stands for an object whose key another has taken by a {@linkplain SystemClient#movesInPlace move}. Only its identifier
      * finds such an object, not its name.
      */
     public boolean isDisplaced() {

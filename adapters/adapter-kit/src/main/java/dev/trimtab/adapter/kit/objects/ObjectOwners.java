@@ -23,7 +23,7 @@ final class ObjectOwners {
                 .get(key);
     }
 
-    /** In no order. */
+    /** Returns the objects of a kind at an endpoint with their owners, in no order. */
     Stream<Map.Entry<ObjectKey, TargetId>> at(ObjectKind kind, URI endpoint) {
         return places.getOrDefault(new Place(kind, endpoint), Map.of()).entrySet().stream();
     }

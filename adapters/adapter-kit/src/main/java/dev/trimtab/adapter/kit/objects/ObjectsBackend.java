@@ -145,7 +145,7 @@ public final class ObjectsBackend implements Backend {
         this(translation, client, settings, context, Set.of());
     }
 
-    /** The same, with systems that are gone for good, so that nothing has to be deleted there. */
+    /** Creates a backend with systems that are gone for good, so that nothing has to be deleted there. */
     public ObjectsBackend(
             Translation translation,
             SystemClient client,
@@ -156,7 +156,7 @@ public final class ObjectsBackend implements Backend {
         this(translation, (SharedClient) client, settings, context, forgotten);
     }
 
-    /** The same, for an adapter whose targets each have a client of their own. */
+    /** Creates the backend of an adapter whose targets each have a client of their own. */
     public ObjectsBackend(
             Translation translation,
             SharedClient client,
@@ -291,7 +291,7 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
-    /** One thread at a time for each target. */
+    /** For each target, only one thread at a time may call this. */
     private ObjectDeliveries deliveriesOf(TargetId target) throws BackendUnavailableException {
         ObjectDeliveries known = deliveries.get(target);
         if (known == null) {

@@ -66,7 +66,7 @@ final class Previews {
         return previews;
     }
 
-    /** Empty if it is a move to another system, or if that is not known. */
+    /** Returns empty if the new route is a move to another system, or if that is not known. */
     private Optional<Preview> of(Reroute reroute, List<WantedObject> staying) {
         String text = "takes the place of " + reroute.from()
                 + ", and nothing is deleted for that. Updates in the same change have no preview\n"
@@ -221,7 +221,7 @@ final class Previews {
                 .isPresent();
     }
 
-    /** No bodies: they may have secrets. */
+    /** The text leaves out the objects' bodies, since they may have secrets. */
     private String names(
             URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, Moves moves, Set<ObjectKey> gone) {
         Set<ObjectKey> missing = ledger.missing(puts);

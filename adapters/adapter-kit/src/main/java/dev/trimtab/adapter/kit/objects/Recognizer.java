@@ -119,7 +119,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         return evidence;
     }
 
-    /** From now on, the systems that cannot be read ask this one. */
+    /** From now on, the systems that cannot be read ask this system who answers. */
     void watch(URI system) {
         if (client.mayBeExchanged() && client.unverifiable().isEmpty()) {
             systems.computeIfAbsent(system, Known::new);
@@ -392,7 +392,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         return new Plan(plan.puts(), plan.returned(), stay.getOrDefault(false, List.of()));
     }
 
-    /** No target has objects at a system any more. */
+    /** Forgets a system at which no target has objects any more. */
     void forget(URI system) {
         try {
             routes.forget(system);

@@ -41,7 +41,7 @@ record Reroute(URI from, URI to, Map<ObjectKey, ObjectKey> keys) {
         }
     }
 
-    /** Those that a translation asks for. */
+    /** Returns the changes of route that a translation asks for. */
     static List<Reroute> find(Map<URI, SystemContent> wanted, Ledger ledger, SharedClient client) {
         if (client.handlesNewAddresses() || client.convergesInBackground()) {
             return List.of();

@@ -29,7 +29,7 @@ public interface SharedClient extends AutoCloseable {
         return false;
     }
 
-    /** Whether it connects with {@link dev.trimtab.adapter.kit.Access#proxies}. Otherwise the kit refuses a system behind a proxy. Always the same answer. */
+    /** Whether the client connects with {@link dev.trimtab.adapter.kit.Access#proxies}. Otherwise the kit refuses a system behind a proxy. Always the same answer. */
     default boolean usesProxies() {
         return false;
     }

@@ -22,7 +22,7 @@ final class Strays {
 
     private final Ledgers ledgers;
 
-    /** By the wrong system, under their keys at the right one. */
+    /** Maps each wrong system to its stray objects, under the keys that they have at the right system. */
     private final Map<URI, Set<ObjectKey>> found = new ConcurrentHashMap<>();
 
     Strays(Ledgers ledgers) {
@@ -37,7 +37,7 @@ final class Strays {
         return found.getOrDefault(system, Set.of()).contains(key);
     }
 
-    /** Those of a kind, under their keys at the wrong system. */
+    /** Returns the stray objects of a kind, under their keys at the wrong system. */
     List<ObjectKey> at(URI system, ObjectKind kind) {
         return found.getOrDefault(system, Set.of()).stream()
                 .filter(key -> key.kind().equals(kind))

@@ -117,7 +117,7 @@ public interface SystemClient extends SharedClient {
         return true;
     }
 
-    /** False for a kind that exists only in the client, such as a connection. If one is missing, it is put again under every drift policy. */
+    /** Returns false for a kind that exists only in the client, such as a connection. If one is missing, it is put again under every drift policy. */
     default boolean canDrift(ObjectKind kind) {
         return true;
     }
@@ -183,7 +183,7 @@ public interface SystemClient extends SharedClient {
         return Optional.empty();
     }
 
-    /** The same, for a client whose writes depend on the kind of change. */
+    /** Previews a change for a client whose writes depend on the kind of change. */
     default Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes, ChangeInfo change)
             throws BackendException {
         return preview(endpoint, puts, deletes);

@@ -123,7 +123,7 @@ final class Autoinstall {
         }
     }
 
-    /** For cloud-init in the installed system. So a report shows that the machine has booted from its disk. */
+    /** Returns the settings for cloud-init in the installed system. So a report shows that the machine has booted from its disk. */
     private static ObjectNode firstBoot(ConfigNode settings, Host host) {
         ObjectNode data = Members.object()
                 .put("preserve_hostname", false)

@@ -135,7 +135,7 @@ public record ModelWrites(
                 .orElse(refusal);
     }
 
-    /** When a change is answered with 201. */
+    /** Says when a change is answered with 201. */
     private enum Created {
         NEVER,
         IF_NEW,

@@ -28,7 +28,7 @@ record AuditSecrets(List<SchemaNode> roots) {
                 .toList());
     }
 
-    /** Nothing if a search has found the event only by a secret. */
+    /** Returns the event with its secrets masked, or nothing if a search has found it only by a secret. */
     Stream<JsonNode> masked(JsonNode event, String searched) {
         ArrayNode what = JsonNodeFactory.instance.arrayNode();
         event.path("what").forEach(text -> what.add(masked(text.asText())));

@@ -28,7 +28,7 @@ record AddressCell(String host, String port) {
         return InetAddresses.isInetAddress(parse(text).host());
     }
 
-    /** Whether it is an IP address, also a mistyped one, or a domain name with a dot. One word may as well be a town. */
+    /** Whether the cell has an IP address, also a mistyped one, or a domain name with a dot. One word may as well be a town. */
     boolean isQualified() {
         return InetAddresses.isInetAddress(host)
                 || isMistyped()

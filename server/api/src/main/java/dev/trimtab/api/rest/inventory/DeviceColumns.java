@@ -220,7 +220,7 @@ final class DeviceColumns {
         return columns;
     }
 
-    /** Empty if no column gives the field. */
+    /** Returns the field's cell in a row, or an empty text if no column gives the field. */
     String cell(DeviceSheet.Row row, String field) {
         return row.cell(of(row).getOrDefault(field, -1));
     }

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record ApiDocuments(Models models, CommonApi common) {
 
-    /** Of the document that begins at the model's root; that of a small model is the only one. */
+    /** Returns the URL of the document that begins at the model's root; that of a small model is the only one. */
     static String url(ModelId model) {
         return base(model) + ".json";
     }

@@ -43,7 +43,7 @@ public final class Hints {
         }
     }
 
-    /** By the paths of their nodes. */
+    /** Returns the hints of a model, by the paths of their nodes. */
     public Map<String, ObjectNode> of(LoadedModel model) {
         Map<String, ObjectNode> hints = new HashMap<>();
         broughtBy(model.id()).forEach(hint -> put((ObjectNode) hint, hints));
@@ -52,7 +52,7 @@ public final class Hints {
         return hints;
     }
 
-    /** Without what this version of the model does not have. */
+    /** Returns the menu's hints, without the nodes that this version of the model lacks. */
     private static List<ObjectNode> menu(Map<String, ObjectNode> hints, LoadedModel model) {
         return hints.values().stream()
                 .filter(hint -> hint.has("menu"))

@@ -45,7 +45,7 @@ public record ModelResource(Models models, ReadService reads, Hints hints) {
         return dto(served(call), call.principal());
     }
 
-    /** With the state of the model's code, where the caller may see that. */
+    /** The result includes the state of the model's code, if the caller may see that. */
     private ModelDto dto(ServedModel model, Principal principal) {
         ModelId id = model.id();
         List<ModelModuleDto> modules = each(

@@ -42,7 +42,7 @@ final class StandardHints {
         }
     }
 
-    /** Without those whose leaf a revision, a feature or a deviation leaves out. */
+    /** Returns the health rules, without those whose leaf a revision, a feature or a deviation leaves out. */
     private static List<JsonNode> rules(JsonNode standard, SchemaNode list) {
         return standard.path("health")
                 .valueStream()

@@ -45,7 +45,7 @@ public final class ListHealth {
     public enum Tone {
         GOOD,
         WAITING,
-        /** It should work, and does not. */
+        /** The entry should work, and does not. */
         BAD,
         NEUTRAL,
         /** The entry is switched off on purpose. */
@@ -75,7 +75,7 @@ public final class ListHealth {
     }
 
     /**
-     * The same in numbers.
+     * The health of a list's entries, in numbers.
      *
      * @param total also counts the entries whose health is not known
      */
@@ -178,7 +178,7 @@ public final class ListHealth {
                 .toList();
     }
 
-    /** No device is asked. */
+    /** Reads the health of a target's entries, and asks no device. */
     public Result of(VisibleTarget target) {
         return sources.stream()
                 .map(source -> source.ask(target))

@@ -62,7 +62,7 @@ public record ImportResource(BackendImports backends, Changes changes) {
         changes.answerWithTransaction(call, result.withNotices(result.notices().withWarnings(violations)), options);
     }
 
-    /** One warning for each rule, with its first violation. */
+    /** Returns one warning for each rule, with its first violation. */
     static List<String> byRule(BrokenRules broken) {
         Map<String, Violation> examples = new HashMap<>();
         broken.listed().forEach(one -> examples.putIfAbsent(one.rule(), one.violation()));

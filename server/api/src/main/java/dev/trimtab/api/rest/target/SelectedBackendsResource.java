@@ -35,7 +35,7 @@ public record SelectedBackendsResource(
     private static final int EDITS_MAX = 1000;
     private static final int COMPARED_AT_ONCE = 50;
 
-    /** Each has a whole configuration on the heap. */
+    /** So many imports run at once, since each has a whole configuration on the heap. */
     private static final int IMPORTED_AT_ONCE = 8;
 
     public BackendOutcomesDto compare(Call<?> call) {

@@ -13,7 +13,7 @@ final class TargetOrder {
 
     /** @param key null if the value is not known, and in the order of names */
     record Place(String name, @Nullable String key) {
-        /** No name has a colon. */
+        /** A colon can separate the parts of a cursor, since no target's name has one. */
         static Place ofCursor(String cursor) {
             String[] parts = cursor.split(":", 2);
             return new Place(parts[0], parts.length > 1 ? parts[1] : null);

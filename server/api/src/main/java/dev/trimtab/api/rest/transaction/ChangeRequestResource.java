@@ -64,7 +64,7 @@ public record ChangeRequestResource(
         return view;
     }
 
-    /** One page; {@code answer} gets it and the total. */
+    /** Lists one page of requests. {@code answer} gets the page and the total. */
     public <T> T list(Call<?> call, BiFunction<List<ApprovalDto>, @Nullable Integer, T> answer) {
         List<String> known = Stream.of(ChangeRequest.Status.values())
                 .map(ChangeRequest.Status::word)

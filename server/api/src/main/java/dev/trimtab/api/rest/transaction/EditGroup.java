@@ -31,7 +31,7 @@ final class EditGroup {
 
     /** The few values that a leaf-list gains and loses. */
     record Delta(Set<JsonNode> added, Set<JsonNode> removed) {
-        /** Null for other nodes, for many values, and if the values that stay get another order. */
+        /** Returns null for other nodes, for many values, and if the values that stay get another order. */
         static @Nullable Delta of(@Nullable JsonNode before, @Nullable JsonNode after, BooleanSupplier isOrdered) {
             if (!isLeafList(before) || !isLeafList(after)) {
                 return null;

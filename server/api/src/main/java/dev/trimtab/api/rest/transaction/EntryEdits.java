@@ -25,7 +25,7 @@ final class EntryEdits {
 
     private EntryEdits() {}
 
-    /** Null for any other edit, and if many entries differ. */
+    /** Returns the edits of a list's entries; null for any other edit, and if many entries differ. */
     static @Nullable List<ApiEditDto> of(Edit.Put edit) {
         String old = edit.before();
         if (old == null || !old.startsWith("[{") || !edit.json().startsWith("[{")) {

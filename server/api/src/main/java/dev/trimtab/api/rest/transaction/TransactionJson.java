@@ -176,7 +176,7 @@ public record TransactionJson(Backends backends, PastService past) {
                                         : null)));
     }
 
-    /** Null for none. */
+    /** Returns null if there are no effects. */
     public static @Nullable List<ApiEffectDto> effects(List<DestructiveEffect> effects) {
         return nullIfEmpty(each(
                 effects,
@@ -189,7 +189,7 @@ public record TransactionJson(Backends backends, PastService past) {
                         one.text())));
     }
 
-    /** Null if there are none. */
+    /** Returns null if there are no transfers. */
     public static @Nullable List<ApiTransferDto> transfers(Notices notices) {
         return nullIfEmpty(each(
                 notices.transfers(),
@@ -200,7 +200,7 @@ public record TransactionJson(Backends backends, PastService past) {
                         one.value())));
     }
 
-    /** Null for none. */
+    /** Returns null if all values are in effect. */
     public static @Nullable List<ApiIneffectiveDto> notInEffect(Notices notices) {
         return nullIfEmpty(each(
                 notices.ineffective(),

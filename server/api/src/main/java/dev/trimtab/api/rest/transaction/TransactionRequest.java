@@ -199,7 +199,7 @@ public record TransactionRequest(
         return unknown;
     }
 
-    /** Null, with a reason in {@code wrong}, for what is no operation. One with a selector has a stand-in as its target. */
+    /** Returns null, with a reason in {@code wrong}, for what is no operation. One with a selector has a stand-in as its target. */
     private static @Nullable Operation operation(JsonNode json, boolean strict, List<String> wrong) {
         String kind = read(json, "operation", Function.identity(), wrong);
         if (json.has("selector") && json.has("target")) {

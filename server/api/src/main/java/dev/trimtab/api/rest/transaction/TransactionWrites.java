@@ -117,7 +117,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         return tried(call, changes, true);
     }
 
-    /** The same after the commit of the imports that it needs. */
+    /** Makes the dry run after the commit of the imports that it needs. */
     public static Tried triedAfterImport(Call<?> call, Changes changes) {
         return tried(call, changes, false);
     }

@@ -86,7 +86,7 @@ public final class WorkflowJson {
                 : new WorkflowErrorDto(problem.type(), problem.status(), problem.title(), problem.detail());
     }
 
-    /** Null unless the instance runs and waits. */
+    /** Returns what the instance waits for, or null unless it runs and waits. */
     public static @Nullable WorkflowWaitingDto waiting(Instance instance) {
         State.Pending pending = instance.state().pending();
         if (pending == null || instance.state().status() != State.Status.RUNNING) {

@@ -16,10 +16,10 @@ public interface Findings {
     /** Leaves alarms as they are, because their state could not be read. What was not read is not absent. */
     void keep(Predicate<AlarmId> unknown);
 
-    /** The same for a state that should be known again in a moment. After a minute the alarms clear. */
+    /** Keeps alarms for a state that should be known again in a moment. After a minute the alarms clear. */
     void keepBriefly(Predicate<AlarmId> unknown);
 
-    /** The same for a state that can never be read again. An alarm clears when an operator closes it. */
+    /** Keeps alarms for a state that can never be read again. An alarm clears when an operator closes it. */
     default void keepUntilClosed(Predicate<AlarmId> unknown) {
         keep(unknown);
     }

@@ -135,7 +135,7 @@ record AlarmResource(
                 key.id(), key.type(), key.value(), worst.severity().word(), alarms.size(), worst.text());
     }
 
-    /** One by its id, without those beneath it. */
+    /** Returns one alarm by its id, without the alarms beneath it. */
     AlarmDto get(Call<?> call) {
         String id = call.param("id");
         var rights = new AlarmRights(kernel.authorizer(), call.principal());

@@ -116,7 +116,7 @@ record SettingsCheck(
         return Verdict.ofSettings(violations);
     }
 
-    /** None unless a client writes the rule itself, and all of them are loaded. */
+    /** Returns the rule's models, but only if a client writes the rule itself and all of them are loaded. */
     private Stream<LoadedModel> modelsOf(ComplianceRule rule, Write write) {
         List<Optional<LoadedModel>> all = rule.in(labels(write.systemAfter())).selection().targets().stream()
                 .map(TargetId::new)

@@ -48,7 +48,7 @@ final class JenkinsBuild implements StepFunction {
 
     private static final int OVERLAP = 50;
 
-    /** Only ends the reading from a server that never stops. */
+    /** This bound only ends the reading from a server that never stops. */
     private static final int QUEUE_ITEMS_MAX = 1_000_000;
 
     private final HttpCalls requests;

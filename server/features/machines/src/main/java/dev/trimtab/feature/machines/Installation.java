@@ -95,7 +95,7 @@ record Installation(Phase phase, Instant since, Instant deadline, String message
         return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).toString();
     }
 
-    /** As the model's container {@code installation}. */
+    /** Returns the state as the model's container {@code installation}. */
     ObjectNode state() {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()

@@ -130,7 +130,7 @@ final class HealthCheck {
         return absent.size() > policy.maxAbsent();
     }
 
-    /** Empty if every member is ready or within a budget. */
+    /** Says what the wave waits for; empty if every member is ready or within a budget. */
     Optional<String> waitingFor() {
         if (hasTooManyAbsent()) {
             return Optional.of(names(absent) + " to come online (max-absent is " + policy.maxAbsent() + ")");

@@ -270,7 +270,7 @@ abstract class OnTargets implements Subject {
         return member -> matching.contains(member.name());
     }
 
-    /** Those that have refused the change, or were absent before it, are judged by the budgets alone. */
+    /** Members that have refused the change, or were absent before it, are judged by the budgets alone. */
     @Override
     public Collection<String> ownTargets() {
         Set<String> absentBefore = Set.copyOf(poll.rollout().absent());

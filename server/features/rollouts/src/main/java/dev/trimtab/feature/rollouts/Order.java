@@ -195,7 +195,7 @@ record Order(
         return template == null ? Rollout.Kind.CHANGE : Rollout.Kind.TEMPLATE;
     }
 
-    /** Whether it is of {@code rolling-change}, which gives absent devices the change too. */
+    /** Whether the order is of {@code rolling-change}, which gives absent devices the change too. */
     boolean isOfPlaces() {
         return author == null;
     }
@@ -219,7 +219,7 @@ record Order(
         return writes;
     }
 
-    /** With the {@link Start} of each place. */
+    /** Returns this order with the {@link Start} of each place. */
     Order startingNow(Targets targets) {
         Map<String, Place> started = new LinkedHashMap<>();
         places.forEach((name, place) -> {

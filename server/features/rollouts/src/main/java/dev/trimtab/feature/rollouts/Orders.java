@@ -176,7 +176,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         return entry;
     }
 
-    /** That of {@code rolling-change}. */
+    /** Makes the order of {@code rolling-change}. */
     Order ofPlaces(Invocation call) {
         JsonNode request = call.arguments().path("request");
         int bytes = request.toString().getBytes(StandardCharsets.UTF_8).length;

@@ -65,7 +65,7 @@ record Policy(JsonNode entry) {
                         .toList();
     }
 
-    /** The same with the usual waves, if it names none. That of a bundle is then one wave, as it always was. */
+    /** Returns this policy with the usual waves, if it names none. That of a bundle is then one wave, as it always was. */
     Policy withWaves() {
         return entry instanceof ObjectNode own && !own.has("wave")
                 ? new Policy(own.deepCopy()
@@ -77,7 +77,7 @@ record Policy(JsonNode entry) {
         return seconds("ready-timeout", READY_TIMEOUT_SECONDS);
     }
 
-    /** The same with the health check that a request has asked for. Without a named policy, it also gets a rollback timer. */
+    /** Returns this policy with the health check that a request has asked for. Without a named policy, it also gets a rollback timer. */
     Policy verifying(Order.Watch watch) {
         ObjectNode options = watch.verify();
         if (options == null) {
@@ -125,7 +125,7 @@ record Policy(JsonNode entry) {
         return entry.path("max-absent").asInt();
     }
 
-    /** As the workflow reads it, with the seconds that a condition has. */
+    /** Returns the gate as the workflow reads it, with the seconds that a condition has. */
     ObjectNode gate() {
         ObjectNode gate = JsonNodeFactory.instance
                 .objectNode()
@@ -134,7 +134,7 @@ record Policy(JsonNode entry) {
         return gate;
     }
 
-    /** When the next window opens; empty if a wave may start now. */
+    /** Returns when the next window opens, or empty if a wave may start now. */
     Optional<Instant> closedUntil(Instant now) {
         return entry.path("window")
                 .valueStream()

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A rollout as people see it: its instance, and how its members are now. */
 public final class Progress {
-    /** In the context, once the members have confirmed that. Somebody may skip the steps that go back. */
+    /** This member is in the context once the members have confirmed that. Somebody may skip the steps that go back. */
     static final String WENT_BACK = "wentBack";
 
     private final Instance instance;
@@ -56,7 +56,7 @@ public final class Progress {
         PENDING,
         UPDATING,
         READY,
-        /** It has the version and is not healthy, but has not been counted as failed. */
+        /** The member has the version and is not healthy, but has not been counted as failed. */
         UNHEALTHY,
         FAILED,
         HELD,
@@ -128,7 +128,7 @@ public final class Progress {
         return instance;
     }
 
-    /** Empty until the plan is made. */
+    /** Returns empty until the rollout's plan is made. */
     public Optional<Rollout> rollout() {
         return Optional.ofNullable(rollout);
     }
@@ -197,7 +197,7 @@ public final class Progress {
                 : state.context().has(WENT_BACK);
     }
 
-    /** Whether it has gone back after a step failed on the way. The instance keeps the problem of that step. */
+    /** Whether the rollout has gone back after a step failed on the way. The instance keeps the problem of that step. */
     private boolean hasOvercomeFailure() {
         Set<String> done = new HashSet<>();
         for (State.Step step : instance.state().steps().reversed()) {

@@ -45,7 +45,7 @@ public record Resumption(
         }
     }
 
-    /** Empty for a rollout that has ended, goes back, only catches up, or is of no bundle. */
+    /** Returns empty for a rollout that has ended, goes back, only catches up, or is of no bundle. */
     public static Optional<Resumption> of(Progress progress) {
         Instance.Pause pause = progress.instance().pause();
         boolean isOpen = !progress.instance().state().undoing()

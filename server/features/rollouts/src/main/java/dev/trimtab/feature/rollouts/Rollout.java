@@ -77,7 +77,7 @@ public record Rollout(
         UNDO
     }
 
-    /** Its {@code clusters} are the names of its members, whatever they are. */
+    /** The {@code clusters} of a wave are the names of its members, whatever they are. */
     public record Wave(String name, List<String> clusters) {}
 
     public record Source(String chart, String version) {}
@@ -146,7 +146,7 @@ public record Rollout(
                 List.of());
     }
 
-    /** With its waves, of which the first {@code healthy} are done. */
+    /** Returns this rollout with its waves, of which the first {@code healthy} are done. */
     Rollout at(List<Wave> all, int healthy, Map<String, Skip> left, Map<String, String> earlier) {
         return new Rollout(
                 target,
@@ -174,7 +174,7 @@ public record Rollout(
                 unready);
     }
 
-    /** All its transactions, the oldest first. */
+    /** Returns all transactions of the rollout, the oldest first. */
     List<Long> made() {
         return Stream.concat(transactions.stream(), Stream.of(transaction))
                 .filter(index -> index > 0)
@@ -182,7 +182,7 @@ public record Rollout(
                 .toList();
     }
 
-    /** Its transactions that have brought the change, and that it has not taken back; the oldest first. */
+    /** Returns the rollout's transactions that have brought the change, and that it has not taken back; the oldest first. */
     List<Long> inEffect() {
         return made().stream()
                 .filter(index -> (lastForward == 0 || index <= lastForward) && !undone.contains(index))
@@ -196,7 +196,7 @@ public record Rollout(
                 .toList();
     }
 
-    /** Empty until the instance has made its plan. */
+    /** Returns the rollout of an instance, or empty until the instance has made its plan. */
     public static Optional<Rollout> of(JsonNode context) {
         try {
             return context.has("waves") ? Optional.of(JSON.treeToValue(context, Rollout.class)) : Optional.empty();

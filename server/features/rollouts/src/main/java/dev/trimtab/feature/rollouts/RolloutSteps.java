@@ -465,7 +465,7 @@ public final class RolloutSteps {
                 noteHealth(answer, subject.members(due).toList()));
     }
 
-    /** It has not gone back while a member that answers may still have the change. One that has only just ceased to answer is waited for. */
+    /** A rollout has not gone back while a member that answers may still have the change. One that has only just ceased to answer is waited for. */
     private Result awaitBack() throws ProblemException {
         if (call.isDryRun()) {
             return new Done(JsonNodeFactory.instance.objectNode(), "");

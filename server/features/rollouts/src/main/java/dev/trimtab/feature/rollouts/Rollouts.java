@@ -69,7 +69,7 @@ public final class Rollouts {
         return start(principal, request, key, Map.of());
     }
 
-    /** The same with more members in the instance's input. */
+    /** Starts a rollout with more members in the instance's input. */
     Optional<Progress> start(Principal principal, Request request, @Nullable String key, Map<String, Object> more) {
         workflows.starter().requireStartable(principal, WORKFLOW);
         if (!hasStarted(principal, key)) {
@@ -189,7 +189,7 @@ public final class Rollouts {
         return target -> reads.read(principal, Action.READ, Configurations.target(target));
     }
 
-    /** With the whole lists of its members. */
+    /** Returns the progress with the whole lists of its members. */
     Progress whole(Progress progress) {
         return new Progress(progress.instance(), subjects.lists::whole);
     }
@@ -236,7 +236,7 @@ public final class Rollouts {
                 .toList();
     }
 
-    /** One rollout; a hidden one is not found. */
+    /** Returns one rollout. A rollout that the principal may not see is not found. */
     public Progress require(Principal principal, String id) {
         return workflows
                 .instances(principal, instance -> instance.id().equals(id) && Progress.isRollout(instance))
@@ -246,7 +246,7 @@ public final class Rollouts {
                 .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
     }
 
-    /** With the members as {@code principal} may read them. */
+    /** Returns the waves, with the members as {@code principal} may read them. */
     public List<Progress.Wave> waves(Principal principal, Progress cut) {
         Progress progress = whole(cut);
         Predicate<String> isShown = member -> progress.isOfBundle()

@@ -29,7 +29,7 @@ final class SideRecords<T> {
             .expireAfterAccess(FRESH)
             .build();
 
-    /** Those that an instance may be about to refer to. */
+    /** These are the records that an instance may be about to refer to. */
     private final Cache<String, Boolean> fresh =
             CacheBuilder.newBuilder().expireAfterWrite(FRESH).build();
 

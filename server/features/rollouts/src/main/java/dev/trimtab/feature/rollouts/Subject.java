@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** What is rolled out, with its members as they are at one moment. {@link RolloutSteps} decides when; this says how. */
 interface Subject {
-    /** For the history and for people. It has no value that may be a secret. */
+    /** Returns a title for the history and for people. It has no value that may be a secret. */
     String title();
 
     /** What its members are called, in the plural. */
@@ -21,10 +21,10 @@ interface Subject {
 
     Policy policy();
 
-    /** In the order in which waves take them. */
+    /** Returns the members in the order in which waves take them. */
     Collection<Member> members();
 
-    /** Empty for one that has left. */
+    /** Returns empty for a member that has left. */
     Optional<Member> member(String name);
 
     default Stream<Member> members(Collection<String> names) {
@@ -50,12 +50,12 @@ interface Subject {
     /** Compares members with their configuration before they get the change, unless that was done after a time. */
     default void compare(Collection<String> names, Instant since) {}
 
-    /** Those of some members that seem to be there, and do not answer when they are asked. */
+    /** Returns the members that seem to be there, and do not answer when they are asked. */
     default List<Member> silent(List<Member> members) {
         return List.of();
     }
 
-    /** When the last wave has to be confirmed; empty unless its rollback timer runs. */
+    /** Returns when the last wave has to be confirmed; empty unless its rollback timer runs. */
     default Optional<Instant> confirmBy() {
         return Optional.empty();
     }
@@ -74,7 +74,7 @@ interface Subject {
         return Optional.empty();
     }
 
-    /** Whether it is one verified transaction, of which no member is left for later. */
+    /** Whether the subject is one verified transaction, of which no member is left for later. */
     default boolean isOneWave() {
         return false;
     }

@@ -11,7 +11,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Finds a person's devices without reading the others. A site is indexed again after its devices have changed. Thread-safe. */
 final class DeviceOwners {
-    /** By the identity of a site's list of devices, which other changes of the site leave as it is. */
+    /** The key is the identity of a site's list of devices, which other changes of the site leave as it is. */
     private final Cache<NormalizedNode, ListMultimap<String, String>> indexes =
             CacheBuilder.newBuilder().weakKeys().build();
 

@@ -64,7 +64,7 @@ final class KeyErasure implements ActionHandler {
     private final BackendService backendService;
     private final Erasures erasures;
 
-    /** At most one for each target. */
+    /** At most one erasure runs for each target. */
     private final Map<TargetId, Running> running = new ConcurrentHashMap<>();
 
     private record Running(Path site, JsonNode input, Future<JsonNode> output) {}

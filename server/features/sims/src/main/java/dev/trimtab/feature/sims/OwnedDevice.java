@@ -22,7 +22,7 @@ record OwnedDevice(TargetView view, String site, String id) {
         return SiteCards.site(site).child(new PathElement("device", Map.of("device-id", id)));
     }
 
-    /** Empty if it has none, or does not exist. */
+    /** Returns the owner, or an empty text if the device has none or does not exist. */
     String owner() {
         return device(Content.CONFIG).text("owner");
     }

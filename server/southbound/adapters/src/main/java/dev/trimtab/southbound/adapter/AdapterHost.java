@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AdapterHost implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AdapterHost.class);
-    /** In the place of a target's name; no target can have it. */
+    /** This name stands in the place of a target's name. No target can have it. */
     private static final String SHARED = "_shared";
     /** How long a connection with new settings waits for the one before it to close. */
     private static final Duration HANDOVER = Duration.ofSeconds(5);
@@ -232,7 +232,7 @@ public final class AdapterHost implements AutoCloseable {
             notifyAll();
         }
 
-        /** Its connections break, and start what takes its place. */
+        /** Stops an adapter. Its connections break, and start the adapter that takes its place. */
         synchronized void stop(Adapter withdrawn) {
             if (withdrawn.equals(code)) {
                 stop();
@@ -322,7 +322,7 @@ public final class AdapterHost implements AutoCloseable {
         }
     }
 
-    /** When it returns, no adapter writes to the store any more. */
+    /** When this returns, no adapter writes to the store any more. */
     @Override
     public void close() {
         closed = true;

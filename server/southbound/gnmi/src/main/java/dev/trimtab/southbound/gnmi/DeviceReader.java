@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** Reads what a backend has at a path: with Get, or with a subscription where it has none. */
 record DeviceReader(GnmiConnection connection, DeviceValues values, Duration timeout) {
 
-    /** Empty if nothing is there. */
+    /** Returns an empty list if the device has nothing at the path. */
     List<Reading> read(Path at, DataType type) throws BackendRefusedException, BackendUnavailableException {
         try {
             return values.readings(ask(at, type), at);

@@ -169,7 +169,7 @@ final class GnmiBackend implements Backend {
         return Saving.UNKNOWN;
     }
 
-    /** As EOS takes it: a command under the origin {@code cli}. */
+    /** Saves the configuration as EOS takes it: with a command under the origin {@code cli}. */
     @Override
     public void save(long term) throws BackendRefusedException, BackendUnavailableException {
         Update.Builder command = Update.newBuilder();
@@ -348,7 +348,7 @@ final class GnmiBackend implements Backend {
         }
     }
 
-    /** Also true while the device has not listed its modules. */
+    /** Returns true also while the device has not listed its modules. */
     private boolean hasModuleOf(SchemaNode node) {
         Capabilities known = capabilities;
         return known == null

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class GnmiConnection implements AutoCloseable {
-    /** For the first tries. gRPC's own back-off would soon let a backend that is back wait for two minutes. */
+    /** This backoff is for the first tries. gRPC's own back-off would soon let a backend that is back wait for two minutes. */
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
     private final Dialer dialer;
     private final Runnable onSession;
     private @Nullable ManagedChannel channel;
-    /** For what the backend reports; null while nobody wants to know. */
+    /** This channel carries what the backend reports. It is null while nobody subscribes. */
     private @Nullable ManagedChannel reports;
 
     private int subscriptions;
@@ -163,7 +163,7 @@ final class GnmiConnection implements AutoCloseable {
         }
     }
 
-    /** False for a channel that this connection has ended itself. */
+    /** Returns false for a channel that this connection has ended itself. */
     @SuppressWarnings("ReferenceEquality")
     private synchronized boolean isPresent(ManagedChannel opened) {
         return channel == opened && !closed;

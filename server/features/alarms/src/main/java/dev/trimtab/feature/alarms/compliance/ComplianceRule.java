@@ -44,7 +44,7 @@ public record ComplianceRule(
                         .toList();
     }
 
-    /** Its place in {@code system}. */
+    /** Returns the rule's path in {@code system}. */
     public Path entry() {
         return AlarmTree.ALARMS.child(new PathElement("compliance-rule", Map.of("name", name)));
     }

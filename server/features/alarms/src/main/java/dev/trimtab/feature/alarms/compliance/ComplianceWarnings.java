@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /** Warns of the violations that a dry run would add. It asks no device, and refuses nothing. Thread-safe. */
 public record ComplianceWarnings(ReadService reads, Supplier<List<ComplianceRule>> rules, InstantSource clock)
         implements AdmissionCheck {
-    /** No further target is checked after that. */
+    /** No further target is checked after this time. */
     private static final Duration TIME_MAX = Duration.ofSeconds(2);
 
     @Override

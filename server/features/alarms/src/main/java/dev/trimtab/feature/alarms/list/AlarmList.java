@@ -49,7 +49,7 @@ public final class AlarmList {
     private final Map<AlarmId, Alarm> alarms = new HashMap<>();
     /** The last finding of each raised alarm that has effects. */
     private final Map<AlarmId, Finding> causes = new HashMap<>();
-    /** Of the last check of each source, by its types. */
+    /** Maps the types of each source to the links that its last check has found. */
     private final Map<Set<String>, List<Causes.Link>> links = new HashMap<>();
 
     /** Stored alarms that their sources have not found yet, so that their effects are not known. */

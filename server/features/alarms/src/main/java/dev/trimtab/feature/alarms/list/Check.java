@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** What one check of a source has found. For one thread. */
 final class Check extends KeptAlarms {
-    /** Of one source, so that none can fill the heap. */
+    /** One source may report so many alarms, so that none can fill the heap. */
     static final int FOUND_MAX = 10_000;
 
     private static final int OF_EACH_TARGET = 10;

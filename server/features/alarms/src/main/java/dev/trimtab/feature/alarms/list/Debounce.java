@@ -23,7 +23,7 @@ final class Debounce {
 
     private final Map<AlarmId, Instant> foundSince = new HashMap<>();
     private final Map<AlarmId, Instant> absentSince = new HashMap<>();
-    /** When a fault came back last, for as long as it counts as flapping. */
+    /** Holds when each fault came back last, for as long as it counts as flapping. */
     private final Map<AlarmId, Instant> flapped = new HashMap<>();
 
     /**

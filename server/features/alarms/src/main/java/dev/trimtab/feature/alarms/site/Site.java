@@ -75,7 +75,7 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
         }
     }
 
-    /** For a sentence. */
+    /** Returns the site's name as it stands in a sentence. */
     String name() {
         return "site " + config.text("site-id") + " of " + target;
     }

@@ -163,7 +163,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             return this;
         }
 
-        /** Their URLs. */
+        /** Returns the URLs of the site's cores. */
         Stream<String> cores() {
             return Stream.of("core-4g", "core-5g")
                     .map(core -> site.config().at("connectivity-service", core).text("endpoint"));

@@ -60,7 +60,7 @@ public final class BackendAlarms implements AlarmSource {
     private static final Duration STARTING = Duration.ofMinutes(1);
     private static final Duration BEHIND_AFTER = Duration.ofMinutes(15);
 
-    /** By then an adapter has told which of its systems keeps failing. */
+    /** Within this time an adapter has told which of its systems keeps failing. */
     private static final Duration SYSTEM_NAMED = Duration.ofSeconds(25);
 
     /** A system that has no URL, such as {@code fleet-manager:main}. */

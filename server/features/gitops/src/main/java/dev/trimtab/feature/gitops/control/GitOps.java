@@ -88,7 +88,7 @@ public final class GitOps implements AutoCloseable {
                 new GitCopies(services));
     }
 
-    /** With it, no edge can change what Git owns. */
+    /** With this source, no edge can change what Git owns. */
     public OwnerSource owners() {
         return new GitOwners(
                 services.authorities(),

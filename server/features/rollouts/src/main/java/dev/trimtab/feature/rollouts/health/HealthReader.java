@@ -109,7 +109,7 @@ public final class HealthReader {
         });
     }
 
-    /** That of the list's figure, such as "Ports up". */
+    /** Returns the title of the list's figure, such as "Ports up". */
     private static String title(Map<String, ObjectNode> hints, String list, ListHealth.Health good) {
         return Optional.ofNullable(hints.get(Snapshot.ROOT)).stream()
                 .flatMap(root -> root.path("figure").valueStream())

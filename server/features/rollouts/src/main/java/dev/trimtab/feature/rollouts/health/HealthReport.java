@@ -91,7 +91,7 @@ public final class HealthReport {
                 .toList();
     }
 
-    /** Each gap once, with its targets. */
+    /** Names each gap once, with its targets. */
     public List<String> unwatched(List<Gap> gaps) {
         return gaps.stream()
                 .filter(gap -> visibility.apply(gap.target()).isPresent())

@@ -29,7 +29,7 @@ public record Verification(
         List<Gap> gaps) {
     private static final int DIFFERENCES_MAX = 500;
 
-    /** The last two are those after the undo. */
+    /** The last two outcomes are those after the undo. */
     public enum Outcome {
         PASSED,
         FAILED,
@@ -40,7 +40,7 @@ public record Verification(
     /** What a difference means for the change. */
     public enum Verdict {
         LOST,
-        /** It reports nothing any more, or is still in progress. */
+        /** The watched object reports nothing any more, or is still in progress. */
         UNKNOWN,
         EXPECTED,
         SWITCHED_OFF,
@@ -101,7 +101,7 @@ public record Verification(
             return new Difference(target, check, kind, title, source, path, before, after, verdict, state, isBroken);
         }
 
-        /** The same for something that has stopped working only with the undo. */
+        /** Returns this difference for something that has stopped working only with the undo. */
         private Difference workingAfterChange() {
             return new Difference(target, check, kind, title, source, path, before, before, verdict, null, false);
         }
@@ -129,7 +129,7 @@ public record Verification(
                 after.before().gaps());
     }
 
-    /** The same with the comparison after the undo. The undo of earlier waves brings back the faults that those had mended, so no new fault counts. */
+    /** Returns this verification with the comparison after the undo. The undo of earlier waves brings back the faults that those had mended, so no new fault counts. */
     public Verification undone(Comparison back) {
         Map<List<String>, Difference> all = new LinkedHashMap<>();
         differences.forEach(one -> all.put(one.key(), one.undone(back.now(), false)));
@@ -163,7 +163,7 @@ public record Verification(
         return differences.stream().filter(Difference::isStillBroken).toList();
     }
 
-    /** The same once some of that works again. */
+    /** Returns this verification without the losses that work again. */
     public Verification rechecked(Snapshot now) {
         return with(
                 totals,

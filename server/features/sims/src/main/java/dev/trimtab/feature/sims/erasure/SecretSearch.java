@@ -29,13 +29,13 @@ final class SecretSearch {
     final TargetId target;
     final Set<Path> places;
 
-    /** One for each model that may have them. */
+    /** There is one eraser for each model that may have the secrets. */
     final List<SecretEraser> erasers = new ArrayList<>();
 
     /** The transactions that have some, the newest first. */
     final List<Long> transactions = new ArrayList<>();
 
-    /** Those in a model that is no longer served. */
+    /** These transactions are in a model that is no longer served. */
     final List<Long> unread = new ArrayList<>();
 
     /** The targets that changed together with them, where a service took part. */

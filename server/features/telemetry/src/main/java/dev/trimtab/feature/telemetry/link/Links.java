@@ -84,7 +84,7 @@ public final class Links {
                 : Stream.empty();
     }
 
-    /** Empty if the object has no log server, or if a value is absent or hidden. */
+    /** Returns empty if the object has no log server, or if a value is absent or hidden. */
     private static Optional<Found> found(Link link, VisibleTarget target, Path object, Range range) {
         TargetId id = target.view().snapshot().target();
         if (!link.leaves()

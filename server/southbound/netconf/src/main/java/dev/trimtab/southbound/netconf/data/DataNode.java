@@ -31,7 +31,7 @@ public final class DataNode {
     private final Set<String> unknown;
     /** Why its value cannot be read; empty if it can. */
     private String fault = "";
-    /** Those that may change its meaning. */
+    /** These are the attributes that may change the node's meaning. */
     private Map<String, String> attributes = Map.of();
 
     /** @param value of a leaf as RFC 7951 spells it, of anydata its JSON, and otherwise empty */
@@ -66,7 +66,7 @@ public final class DataNode {
         return attributes;
     }
 
-    /** Whether it, or a node below it, has an attribute that may change its meaning. */
+    /** Whether this node, or a node below it, has an attribute that may change its meaning. */
     public boolean hasAttributes() {
         return !attributes.isEmpty()
                 || children.values().stream()
@@ -168,7 +168,7 @@ public final class DataNode {
         return members().stream().flatMap(member -> instances(member).values().stream());
     }
 
-    /** By their IDs, in their order. */
+    /** Returns the instances of a member by their IDs, in their order. */
     Map<List<String>, DataNode> instances(SchemaNode member) {
         return children.getOrDefault(member, Map.of());
     }
@@ -177,14 +177,14 @@ public final class DataNode {
         return schema.keyNodes().stream().flatMap(key -> instances(key).values().stream());
     }
 
-    /** Its identity among the siblings of the same name. */
+    /** Returns the node's identity among its siblings of the same name. */
     List<String> id() {
         return schema.kind() == Kind.LEAF_LIST
                 ? List.of(canonical())
                 : keys().map(DataNode::canonical).toList();
     }
 
-    /** The same for all spellings of its value. */
+    /** Returns a text that is equal for all spellings of the value. */
     String canonical() {
         return schema.kind() == Kind.ANYDATA
                 ? value
@@ -215,7 +215,7 @@ public final class DataNode {
         return node;
     }
 
-    /** The same, made if it is missing. */
+    /** Returns the container or entry at a path, and makes it if it is missing. */
     DataNode make(Path path) {
         DataNode node = this;
         for (PathElement element : path.elements()) {
@@ -243,7 +243,7 @@ public final class DataNode {
         }
     }
 
-    /** As a gNMI update: a leaf-list is one value. */
+    /** Merges a node as a gNMI update does: a leaf-list is one value. */
     void merge(DataNode other) {
         for (SchemaNode member : other.members()) {
             if (hasValue(member)) {

@@ -18,17 +18,17 @@ public record EditStyle(Removal removal, Hidden hidden, Move move, boolean remov
     public enum Hidden {
         NOWHERE,
         IN_SHOWN_ENTRIES,
-        /** Also in an entry that is not shown, with the default operation {@code none}. */
+        /** This holds also in an entry that is not shown, with the default operation {@code none}. */
         EVERYWHERE
     }
 
     /** How a node is deleted. */
     public enum Removal {
-        /** With the operation {@code remove}. A leaf has its value: some devices check the type even here. */
+        /** A node is deleted with the operation {@code remove}. A leaf has its value: some devices check the type even here. */
         REMOVE,
-        /** The same with {@code delete}. */
+        /** A node is deleted with the operation {@code delete}, and a leaf has its value. */
         DELETE,
-        /** With {@code delete}, and a leaf is an empty element. */
+        /** A node is deleted with the operation {@code delete}, and a leaf is an empty element. */
         DELETE_EMPTY
     }
 
@@ -36,11 +36,11 @@ public record EditStyle(Removal removal, Hidden hidden, Move move, boolean remov
     public enum Move {
         /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */
         TWO_EDITS,
-        /** The same, but a value of a leaf-list at the top of a module cannot move. */
+        /** This is like {@link #TWO_EDITS}, but a value of a leaf-list at the top of a module cannot move. */
         TWO_EDITS_BELOW_TOP,
-        /** With the attribute {@code insert}. */
+        /** The entry is moved with the attribute {@code insert}. */
         INSERT,
-        /** One edit deletes and adds it. */
+        /** One edit deletes the entry and adds it. */
         ONE_EDIT
     }
 }

@@ -27,7 +27,7 @@ final class IosXe implements Profile {
         return true;
     }
 
-    /** It has no startup datastore. Its own RPC answers with a sentence. */
+    /** IOS XE has no startup datastore. Its own RPC answers with a sentence. */
     @Override
     public void save(NetconfSession session) throws IOException, RpcException {
         XmlElement reply = session.call(XmlText.element("save-config", XmlText.attribute("xmlns", CISCO_IA), ""));

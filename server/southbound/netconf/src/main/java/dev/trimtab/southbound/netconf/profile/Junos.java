@@ -67,7 +67,7 @@ record Junos(boolean isNative) implements Profile {
                 "the device has not validated it. On Junos a validation confirms a colleague's 'commit confirmed', and so will this commit");
     }
 
-    /** It has no {@code remove}, and a value in the deletion of a leaf is a syntax error. */
+    /** Junos has no {@code remove}, and a value in the deletion of a leaf is a syntax error. */
     @Override
     public EditStyle style(EditStyle usual) {
         return new EditStyle(EditStyle.Removal.DELETE_EMPTY, EditStyle.Hidden.NOWHERE, usual.move());

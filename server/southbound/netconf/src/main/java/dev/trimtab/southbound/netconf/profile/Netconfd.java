@@ -26,14 +26,14 @@ final class Netconfd implements Profile {
         return capability.contains("module=yuma");
     }
 
-    /** It does not answer an RPC that it reads together with the hello, and NETCONF has no sign that a hello was read. */
+    /** netconfd does not answer an RPC that it reads together with the hello, and NETCONF has no sign that a hello was read. */
     @Override
     public Profile begin(NetconfSession session) {
         Uninterruptibles.sleepUninterruptibly(AFTER_HELLO);
         return this;
     }
 
-    /** It cannot undo a confirmed commit past the lock on running. */
+    /** netconfd cannot undo a confirmed commit past the lock on running. */
     @Override
     public boolean locksBoth() {
         return false;
@@ -52,7 +52,7 @@ final class Netconfd implements Profile {
     }
 
     /**
-     * It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry
+     * netconfd creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry
      * that it has. Its commit merges the top nodes one by one, and answers "duplicate entry" for a value that was
      * removed and added there.
      */

@@ -16,7 +16,7 @@ final class Netopeer2 implements Profile {
         return capability.startsWith("urn:sysrepo:") || capability.startsWith("http://www.sysrepo.org/");
     }
 
-    /** Until its deadline, others cannot lock. Then it undoes their edits. */
+    /** Until the deadline of a refused commit, others cannot lock. Then netopeer2 undoes their edits. */
     @Override
     public boolean startsTimerAtRefusal() {
         return true;

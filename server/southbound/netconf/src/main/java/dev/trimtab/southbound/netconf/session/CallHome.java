@@ -32,7 +32,7 @@ public final class CallHome implements AutoCloseable {
     private static final int UNKNOWN_MAX = 1000;
 
     private final int unknownMax;
-    /** In the order of their last calls. */
+    /** The callers are in the order of their last calls. */
     private final SequencedMap<String, Caller> callers = new LinkedHashMap<>();
 
     private final Map<String, Owner> owners = new ConcurrentHashMap<>();

@@ -102,7 +102,7 @@ final class CallListener implements AutoCloseable {
                         .schedule(() -> session.close(true), HANDSHAKE_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     }
 
-    /** False if it had ended already, as at a renewal of the session's keys. */
+    /** Returns false if the handshake had ended already, as at a renewal of the session's keys. */
     private boolean endHandshake(Session session) {
         Future<?> timeout = handshakes.remove(session);
         if (timeout != null) {

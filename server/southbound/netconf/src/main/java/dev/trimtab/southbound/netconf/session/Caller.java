@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections of one device that calls home: one that is logged in, and newer ones that are not. Devices from one image may share a host key, so a newer call is used only when the older one no longer answers. Thread-safe. */
 final class Caller {
-    /** After this, a connection that no session uses is closed. */
+    /** This executor waits for the idle time, after which a connection that no session uses is closed. */
     private static final Executor AFTER_IDLE_TIME =
             CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES, Thread::startVirtualThread);
 

@@ -23,7 +23,7 @@ record KnownHosts(List<PublicKey> keys) {
                 : own;
     }
 
-    /** For a device that calls home, whose address proves nothing. */
+    /** Accepts the keys at any host, for a device that calls home, whose address proves nothing. */
     static KnownHosts ofAnyHost(Credentials credentials) {
         return of(credentials, _ -> true);
     }

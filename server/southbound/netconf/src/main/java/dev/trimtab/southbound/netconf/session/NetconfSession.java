@@ -21,10 +21,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * whole reply that is not understood is an {@link RpcException}, and ends nothing. Thread-safe.
  */
 public final class NetconfSession implements AutoCloseable {
-    /** For the answer to {@code close-session}. */
+    /** The session waits so long for the answer to {@code close-session}. */
     static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
-    /** With these, one reply takes about a third of the heap at most. */
+    /** With these two bounds, one reply takes about a third of the heap at most. */
     private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2048;
 
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;

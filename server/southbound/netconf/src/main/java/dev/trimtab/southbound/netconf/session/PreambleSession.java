@@ -30,7 +30,7 @@ final class PreambleSession extends ClientSessionImpl {
         super(client, connection);
     }
 
-    /** Null until the version has arrived. */
+    /** Returns null until the device's SSH version has arrived. */
     @Override
     protected @Nullable List<String> doReadIdentification(Buffer buffer, boolean isServer) throws Exception {
         int version = ("\n"

@@ -11,7 +11,7 @@ import java.util.Set;
 public interface Profile {
     Profile GENERIC = () -> "netconf-generic";
 
-    /** Its value of the setting {@code profile}. */
+    /** Returns the value of the setting {@code profile} that selects this profile. */
     String name();
 
     /** Whether a capability in a hello shows such a device. */

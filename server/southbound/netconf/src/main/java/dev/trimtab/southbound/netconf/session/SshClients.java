@@ -31,7 +31,7 @@ import org.apache.sshd.core.CoreModuleProperties;
 final class SshClients {
     private static final String KEY = "ssh-privatekey";
 
-    /** It costs up to a second for each session, so it is the last choice. ML-KEM is then the first, and curve25519 follows. */
+    /** This key exchange costs up to a second for each session, so it is the last choice. ML-KEM is then the first, and curve25519 follows. */
     private static final String SLOW_KEY_EXCHANGE = "sntrup761";
 
     /** A connection keeps a buffer of up to this size. */

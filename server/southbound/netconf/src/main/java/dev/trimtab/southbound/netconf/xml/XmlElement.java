@@ -71,12 +71,12 @@ public record XmlElement(
         return children.stream().sorted(BY_NAME).toList();
     }
 
-    /** The same with another namespace and other children. */
+    /** Returns this element with another namespace and other children. */
     public XmlElement with(String otherNamespace, List<XmlElement> otherChildren) {
         return new XmlElement(otherNamespace, name, text, isDamaged, otherChildren, scope, attributes);
     }
 
-    /** The same, with damaged texts taken as they are, and without attributes. */
+    /** Returns this element with damaged texts taken as they are, and without attributes. */
     public XmlElement asShown() {
         return new XmlElement(
                 namespace,
@@ -88,7 +88,7 @@ public record XmlElement(
                 Map.of());
     }
 
-    /** The first of some elements, with the children of all. */
+    /** Returns the first of some elements, with the children of all. */
     public static XmlElement join(List<XmlElement> parts) {
         XmlElement first = parts.getFirst();
         return first.with(

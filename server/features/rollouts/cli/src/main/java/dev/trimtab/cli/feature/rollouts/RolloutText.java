@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Rollouts as lines of text. */
 final class RolloutText {
-    /** Of more clusters, only those that need attention are listed. */
+    /** If a wave has more clusters, only those that need attention are listed. */
     private static final int LISTED_MAX = 30;
 
     private static final Set<String> UNREMARKABLE = Set.of("ready", "pending", "updating", "rolled-back");
@@ -81,7 +81,7 @@ final class RolloutText {
         return rollout.kindOr("bundle").equals("bundle");
     }
 
-    /** One line, which changes when something has happened. */
+    /** Returns one line, which changes when something has happened. */
     static String progress(RolloutDto rollout) {
         if (rollout.status().equals("going-back")) {
             return Plain.line("going back: {}", rollout.message());
@@ -97,7 +97,7 @@ final class RolloutText {
         return Plain.line("wave {} of {}: {}{}", wave, rollout.waveCount(), counts, waiting);
     }
 
-    /** Empty if it waits for nothing. */
+    /** Says what the rollout waits for. The text is empty if it waits for nothing. */
     private static String waiting(RolloutDto rollout) {
         RolloutPauseDto pause = rollout.pause();
         WorkflowWaitingDto waiting = rollout.waiting();

@@ -84,7 +84,7 @@ final class ServicesAddCommand implements Callable<Integer> {
 
     private final RolloutOption rollout = new RolloutOption();
 
-    /** Those that may write. */
+    /** Lists the built-in roles that may write. */
     static final class BuiltInRoles implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
