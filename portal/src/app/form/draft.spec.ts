@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { layout } from '../model/fields';
+import { layout, writable } from '../model/fields';
 import { parsePath } from '../model/path';
 import { Schema } from '../model/schema';
 import { draftOf, fault, isHidden, objectOf } from './draft';
@@ -56,6 +56,12 @@ describe('a form', () => {
       ['delete', '/x/wire', undefined],
       ['update', '/x/radio/band', '7'],
     ]);
+  });
+
+  it('edits a presence container on its own page like any other', () => {
+    const own = writable(layout(node.properties!['backend']));
+    const [before, after] = [draftOf(own, { address: 'a', tls: true }), draftOf(own, { address: 'b' })];
+    assert.deepEqual(operations(own, before, after, 't', parsePath('/x')).map(one => `${one.operation} ${one.path}`), ['delete /x/tls', 'update /x/address']);
   });
 
   it('makes and deletes a presence container as a whole', () => {

@@ -48,7 +48,9 @@ export function sectionsOf(layout: Layout, base: Draft): Section[] {
 function withIdeas(section: Section): Section {
   const grouped = byIdea(section.fields);
   if (!grouped.length) return section;
-  const [first, rest] = [false, true].map(isRest => section.fields.filter(field => !grouped.includes(field) && section.rest.has(field.key) === isRest));
+  const [first, rest] = [false, true].map(isRest =>
+    section.fields.filter(field => !grouped.includes(field) && section.rest.has(field.key) === isRest),
+  );
   const headings = new Map([...grouped, ...rest].map(field => [field.key, ideaOf(field.schema) ?? 'Other settings']));
   return { ...section, fields: [...first, ...grouped, ...rest], headings, rest: new Set(rest.map(field => field.key)) };
 }

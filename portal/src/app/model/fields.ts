@@ -77,11 +77,12 @@ function add(node: Schema, prefix: string, name: string, keys: readonly string[]
   }
 }
 
-/** The same layout without what the server reports, for forms. */
+/** The same layout without what the server reports, for forms. Only the form of its parent decides whether a presence container is there. */
 export function writable(all: Layout): Layout {
   const parts = all.parts
     .filter(part => !isState(part.schema))
     .map(part => ({ ...part, fields: part.fields.filter(field => !isState(field.schema)) }))
+    .map(part => (part.key ? part : { ...part, schema: { ...part.schema, 'x-yang-presence': undefined } }))
     .filter(part => part.fields.length > 0 || part.schema['x-yang-presence']);
   return { parts, lists: all.lists.filter(list => !isState(list.schema)) };
 }

@@ -155,6 +155,10 @@ export class AddRouters {
       if (plan.warnings?.length || plan['not-in-effect']?.length) return this.warnings.set(plan);
     }
     const { added, updated } = await this.devices.add(source);
-    this.done.set({ added, updated, imports: answers.may === 'manage' && answers.ours === 'set' ? [] : this.routers().map(one => one.name) });
+    this.done.set({
+      added,
+      updated,
+      imports: answers.may === 'manage' && answers.ours === 'set' ? [] : this.routers().map(one => one.name),
+    });
   }
 }

@@ -45,6 +45,20 @@ class ImportCommandTest {
     }
 
     @Test
+    void waitEndsAtATargetThatOnlyAPersonCanRelease() throws IOException {
+        try (var server = new ScriptedServer()
+                .answer("GET /api/v1/targets/edge/import", 200, "{}")
+                .answer("POST /api/v1/targets/edge/import", 200, "{\"transaction\": 7, \"changed\": true}")
+                .answer("GET /api/v1/targets/edge", 200, """
+                        {"state": {"sync": "pending", "cause": "unrestored", "last-error": "run git release"}}""")) {
+            CommandRun run = server.run(folder, "import edge --wait");
+
+            assertThat(run.err().lines()).containsExactly("edge: run git release");
+            assertThat(run.code()).isEqualTo(ExitCode.NO_VERDICT);
+        }
+    }
+
+    @Test
     void importNamesTheNewTargetAndPrintsWarnings() throws IOException {
         try (var server = new ScriptedServer()) {
             server.answer("POST /api/v1/login", 200, "{\"token\": \"secret\", \"expires\": \"2026-11-21T10:00:00Z\"}")

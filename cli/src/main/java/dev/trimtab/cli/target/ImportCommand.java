@@ -204,6 +204,11 @@ public final class ImportCommand implements Callable<Integer> {
 
     /** @param transaction 0 if the import has changed nothing */
     private int awaitBackends(ApiClient api, ImportProgress progress, long transaction) throws InterruptedException {
+        TargetStateDto first = state(api);
+        if ("unrestored".equals(first.cause())) { // only a person ends that wait
+            terminal.err().println(target + ": " + Plain.of(first.lastError()));
+            return ExitCode.NO_VERDICT;
+        }
         List<ApiTargetChangeDto> targets =
                 transaction == 0 ? List.of() : progress.during(() -> results(api, transaction));
         TargetStateDto state = progress.during(() -> settledState(api));
@@ -230,8 +235,7 @@ public final class ImportCommand implements Callable<Integer> {
     private TargetStateDto settledState(ApiClient api) throws InterruptedException {
         String last = "";
         while (true) {
-            TargetStateDto state =
-                    Call.of(TargetsApi.GET_TARGET, target).send(api).stateOr(new TargetStateDto());
+            TargetStateDto state = state(api);
             String sync = state.syncOr("");
             if (sync.equals("refused") ? sync.equals(last) : !sync.matches(WAITING)) {
                 return state;
@@ -239,6 +243,10 @@ public final class ImportCommand implements Callable<Integer> {
             last = sync;
             TimeUnit.SECONDS.sleep(1);
         }
+    }
+
+    private TargetStateDto state(ApiClient api) {
+        return Call.of(TargetsApi.GET_TARGET, target).send(api).stateOr(new TargetStateDto());
     }
 
     private boolean addsTarget() {

@@ -47,17 +47,18 @@ final class BackendEffects implements EffectSource {
 
     @Override
     public boolean mayHaveEffects(TargetId target) {
-        if (target.equals(TargetId.SYSTEM)) {
-            return proxies.arePossible();
-        }
-        return !targets.backends(target).isEmpty()
-                && controllers.apply(target).stream().anyMatch(BackendController::mayHaveEffects);
+        return target.equals(TargetId.SYSTEM)
+                || (!targets.backends(target).isEmpty()
+                        && controllers.apply(target).stream().anyMatch(BackendController::mayHaveEffects));
     }
 
     @Override
     public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
         if (before.target().equals(TargetId.SYSTEM)) {
-            return proxies.of(before, after);
+            return Stream.concat(
+                            proxies.of(before, after).stream(),
+                            new PolicyEffects(controllers).of(before, after).stream())
+                    .toList();
         }
         return controllers.apply(before.target()).stream()
                 .filter(backend -> backend.drivers()

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Codec;
@@ -20,6 +21,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.driver.BackendPreview;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +85,44 @@ class ColleagueEditsTest {
         assertThat(result.index()).isZero();
         return router.service().results().awaitUnchanged(TestServer.ADMIN, result, Duration.ofMinutes(1)).stream()
                 .map(TargetResult::status)
+                .toList();
+    }
+
+    @Test
+    void settingsThatLetTheServerDeleteWhatOthersHaveAreADestructiveEffect() {
+        router.importOnly(PORT);
+        router.device().configure(PORT + "/text", "\"theirs\"");
+        router.drift();
+
+        assertThat(effectsOf("{'exclusive': true, 'drift': 'correct'}"))
+                .singleElement()
+                .asString()
+                .contains("trimtab import router");
+        assertThat(effectsOf("{'strict-path': ['/net/port'], 'drift': 'correct'}"))
+                .singleElement()
+                .asString()
+                .contains("others have added");
+        assertThat(effectsOf("{'strict-path': ['/net/host'], 'drift': 'correct'}"))
+                .isEmpty();
+        assertThat(effectsOf("{'drift': 'correct'}")).isEmpty();
+        assertThat(effectsOf("{'exclusive': true}")).isEmpty();
+
+        router.setting("exclusive", "true");
+        router.awaitState("drifted");
+        assertThat(router.device().configuration()).contains("theirs", "r1");
+        assertThat(effectsOf("{'drift': 'correct'}")).hasSize(1);
+    }
+
+    private List<String> effectsOf(String settings) {
+        Operation change = TestServer.update(
+                TargetId.SYSTEM, ConfiguredRouter.ENTRY + "/connection", ConfiguredRouter.json(settings));
+        return router
+                .server
+                .service()
+                .commit(new Command(TestServer.ADMIN, List.of(change)).asDryRun())
+                .effects()
+                .stream()
+                .map(DestructiveEffect::text)
                 .toList();
     }
 

@@ -14,6 +14,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendCorrections.Access;
 import dev.trimtab.southbound.BackendCorrections.Request;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,21 @@ class RecognitionTest {
                 .hasMessageContaining("can be trusted");
         correct(new Request("", false, Access.UNDECIDED, false, false, "router"));
         await().until(() -> router.device().configuration().contains("ours"));
+    }
+
+    @Test
+    void newExclusiveTargetImportsACloneOfAnotherDevice() {
+        String ports = IntStream.range(0, 20)
+                .mapToObj(n -> "{'name':'p" + n + "','text':'paris'}")
+                .collect(Collectors.joining(","));
+        answer(addNeighbour("{'port':[" + ports + "]}"), "");
+        router.setting("exclusive", "true");
+        await().until(() -> !router.drift().isEmpty());
+
+        router.importAll();
+
+        router.awaitState("in-sync");
+        assertThat(router.device().configuration()).contains("paris");
     }
 
     @Test

@@ -64,7 +64,9 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     /** Judges the device by its comparison with a configuration that it was given. */
     public Answer of(TargetSnapshot given, Observed.Compared found)
             throws BackendRefusedException, BackendUnavailableException {
-        if (!identity.isNew() && !identity.wasAnother() && found.edits().isEmpty()) {
+        if (!identity.isNew()
+                && !identity.wasAnother()
+                && (found.edits().isEmpty() || (found.deletesMost() && isUnused(given)))) {
             return Answer.SAME_OR_EMPTY;
         }
         List<TargetSnapshot> ours = Stream.of(
@@ -104,6 +106,11 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
             return new Answer(recognition.isExchanged() ? Kind.EXCHANGED : Kind.ANOTHER, other);
         }
         return needsProof && !hasOwn ? Answer.UNKNOWN : Answer.SAME_OR_EMPTY;
+    }
+
+    /** A target that has never had a value has nothing to send, and its device may be a clone of another. No correction empties it. */
+    private boolean isUnused(TargetSnapshot given) {
+        return given.revision().value() == 0 && state.history().after(given).isEmpty();
     }
 
     /** The configurations that do not have our value where the device differs first. */

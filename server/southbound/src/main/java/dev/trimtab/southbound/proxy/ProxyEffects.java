@@ -21,10 +21,6 @@ public final class ProxyEffects {
         this.section = ProxyList.section(targets);
     }
 
-    public boolean arePossible() {
-        return !section.in(targets).byName().isEmpty();
-    }
-
     public List<DestructiveEffect> of(TargetSnapshot before, TargetSnapshot after) {
         Map<String, ProxyList.Entry> old = section.in(before.root()).byName();
         Map<String, ProxyList.Entry> now = section.in(after.root()).byName();

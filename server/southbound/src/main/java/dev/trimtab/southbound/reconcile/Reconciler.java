@@ -201,7 +201,7 @@ public final class Reconciler {
                 && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(context.sent().confirmed().orElse(null));
             drift.noteCoverage(found);
-            doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;
+            doubt = report.differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
             doubt = context.policy().correctsDrift()

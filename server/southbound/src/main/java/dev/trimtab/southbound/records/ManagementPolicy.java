@@ -2,6 +2,7 @@ package dev.trimtab.southbound.records;
 
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.model.Path;
 
 /** What the server may do at one backend. Delivery asks this, and not the settings that it comes from. */
 public record ManagementPolicy(
@@ -34,6 +35,11 @@ public record ManagementPolicy(
         return isExclusive
                 ? readsBack()
                 : correctsDrift() && !drift.strictPaths().isEmpty();
+    }
+
+    /** Whether the periodic check deletes a node that only the device has. */
+    public boolean correctsSurplus(Path node) {
+        return correctsDrift() && (isExclusive || drift.isStrict(node));
     }
 
     /** Whether a change is one Set, so that the device has all of it or nothing. */
