@@ -96,6 +96,18 @@ describe('a device that runs already', () => {
     await look(portal, page, 'the settings of a backend');
   });
 
+  it('names what is deleted when it becomes exclusive', async () => {
+    const path = encodeURIComponent('/system/targets/target[name=switch]/connection');
+    const page = await portal.signedIn(`targets/system/edit?path=${path}`);
+    await page.locator('[data-key=drift] select').selectOption('correct');
+    await page.locator('[data-key=exclusive] select').selectOption('true');
+    await page.getByRole('button', { name: 'Add to changes' }).click();
+    await page.getByRole('link', { name: /^Changes \d/ }).click();
+    await page.getByText('deletes all that the device has').waitFor();
+    await look(portal, page, 'a device that becomes exclusive');
+    await discard(page);
+  });
+
   it('shows what somebody has changed there, and is corrected', async () => {
     await portal.request('PATCH', '/api/v1/targets/system/data?path=/system/targets/target[name=switch]/connection', { drift: 'report', 'drift-interval': 10 });
     const page = await portal.signedIn('targets/switch/backend');
