@@ -61,7 +61,7 @@ record PolicyEffects(Function<TargetId, List<BackendController>> controllers) {
         if (next.isExclusive() && !was.isExclusive()) {
             text =
                     "deletes all that the device has and the configuration lacks. To keep that, first run 'trimtab import "
-                            + target + "'. To see it, set connection/drift to report too";
+                            + target + "'. The drift policy report would only show it";
         } else if (surplus(device).anyMatch(node -> next.correctsSurplus(node) && !was.correctsSurplus(node))) {
             text = "deletes what others have added on the device; see 'trimtab drift " + target + "'";
         } else {
