@@ -54,7 +54,7 @@ test("the how-to's account finds out why the phone cannot attach, and proposes t
   const { tools } = await client.listTools();
   assert.deepEqual(
     tools.map(tool => tool.name),
-    [...page.matchAll(/^\| `(\w+)`/gm)].map(row => row[1]),
+    [...page.split('## The tools')[1].matchAll(/`(\w+)`/g)].map(name => name[1]),
   );
   assert.ok((await ask('targets', {})).targets.every(one => one.model !== 'switch'));
   assert.equal((await refused('get', { target: 'berlin-leaf-1' })).status, 404);
