@@ -108,7 +108,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
         return needsProof && !hasOwn ? Answer.UNKNOWN : Answer.SAME_OR_EMPTY;
     }
 
-    /** A target that has never had a value has nothing to send, and its device may be a clone of another. No correction empties it. */
+    /** A target that has never had a value has nothing to send, and its device may be a clone of another. Only --delete-most empties it. */
     private boolean isUnused(TargetSnapshot given) {
         return given.revision().value() == 0 && state.history().after(given).isEmpty();
     }

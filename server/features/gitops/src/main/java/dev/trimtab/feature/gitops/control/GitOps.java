@@ -277,11 +277,8 @@ public final class GitOps implements AutoCloseable {
         }
         Optional<RepositorySettings> repository =
                 services.authorities().of(target).repository();
-        boolean hasCopies = repository.isPresent()
-                || services.targets()
-                        .settings(target)
-                        .filter(settings -> !settings.backends().isEmpty())
-                        .isPresent();
+        boolean hasCopies =
+                repository.isPresent() || !services.targets().backends(target).isEmpty();
         if (!mayBeEmpty && hasCopies && LiveFiles.of(present.view().snapshot()).isEmpty()) {
             throw new Failure.FailedPrecondition(
                             "target " + target
