@@ -9,6 +9,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -19,6 +20,8 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.driver.BackendPreview.Conflict;
+import dev.trimtab.southbound.driver.PreviewLine.Content;
 import dev.trimtab.southbound.hold.HostKeys;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OwnedList;
@@ -35,19 +38,42 @@ import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.state.StateReport;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Plans the change of a dry run, and says what it does at a device beyond its difference. */
-public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSnapshot present) {
+/** Plans the change of one dry run, and says what it does at a device beyond its difference. Not thread-safe. */
+public final class DevicePreview {
     private static final int LINES_MAX = 200;
+    private static final Content UNSAID = Content.of(PreviewLine.Kind.UNSAID);
+    private static final Content NOTHING = Content.of(PreviewLine.Kind.NOTHING);
+    private static final Content UNCHANGED = Content.of(PreviewLine.Kind.UNCHANGED);
+    private static final Content OTHER = Content.of(PreviewLine.Kind.OTHER);
+
+    private final DevicePlanner planner;
+    private final TargetChange change;
+    private final TargetSnapshot present;
+    private final List<PreviewLine> lines = new ArrayList<>();
+
+    public DevicePreview(DevicePlanner planner, TargetChange change, TargetSnapshot present) {
+        this.planner = planner;
+        this.change = change;
+        this.present = present;
+    }
+
+    /** The data from which {@link #all} has made its texts. */
+    public List<PreviewLine> lines() {
+        return List.copyOf(lines);
+    }
 
     /** All previews. The trial asks the device itself what it would make of the operations. */
     public List<BackendPreview> all(Function<BackendChange, List<BackendPreview>> trial)
@@ -89,7 +115,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                         undoneImport(logged),
                         hostKeys(logged),
                         unsaved(logged, plan),
-                        restored(plan).filter(_ -> logged.lineage().isUndo()),
+                        plan.restoration().restored().stream()
+                                .filter(_ -> logged.lineage().isUndo())
+                                .map(node -> restored(node, plan)),
                         leftBehind(plan),
                         attributed(plan)),
                 all);
@@ -112,15 +140,26 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     }
 
     private void add(Stream<String> found, List<BackendPreview> all) {
-        List<String> lines = found.toList();
-        if (!lines.isEmpty()) {
-            String more = lines.size() > LINES_MAX ? "and " + (lines.size() - LINES_MAX) + " more\n" : "";
-            all.add(new BackendPreview(
-                    state().id().name(),
-                    "",
-                    BackendPreview.Outcome.CHANGE,
-                    lines.stream().limit(LINES_MAX).collect(Collectors.joining("\n", "", "\n" + more))));
+        add(found.toList(), List.of(), all);
+    }
+
+    private void add(List<String> texts, List<Conflict> conflicts, List<BackendPreview> all) {
+        if (!texts.isEmpty()) {
+            String more = texts.size() > LINES_MAX ? "and " + (texts.size() - LINES_MAX) + " more\n" : "";
+            String text = texts.stream().limit(LINES_MAX).collect(Collectors.joining("\n", "", "\n" + more));
+            all.add(new BackendPreview(state().id().name(), "", BackendPreview.Outcome.CHANGE, text, conflicts));
         }
+    }
+
+    /** Notes a line, and returns its text. The words follow the place, and get the values before and after as the user may see them. */
+    private String tell(PreviewLine line, BinaryOperator<String> words) {
+        lines.add(line);
+        return line.mark() + " " + line.place()
+                + words.apply(shown(line.place(), line.before().json()), shown(line.place(), line.after().json()));
+    }
+
+    private String tell(char mark, Path place, Content before, Content after, String words) {
+        return tell(new PreviewLine(mark, place, before, after), (_, _) -> words);
     }
 
     /** An import is never sent, and an undo takes the place of what it undoes. */
@@ -157,101 +196,98 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
         List<Node> conflicts = plan.conflicts(saving).toList();
         Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
             case ABSENT ->
-                Stream.of("! " + node.path() + " is missing on the device")
-                        .filter(_ -> !change.lineage().merged().contains(node.path())
-                                && conflicts.stream().noneMatch(named -> Nodes.isWithin(node.path(), named.path())));
+                Stream.of(node.path())
+                        .filter(path -> !change.lineage().merged().contains(path)
+                                && conflicts.stream().noneMatch(named -> Nodes.isWithin(path, named.path())))
+                        .map(path -> tell('!', path, NOTHING, UNSAID, " is missing on the device"));
             case ORDER ->
-                Stream.of("! " + node.path() + " has another order on the device")
-                        .filter(_ -> !conflicts.contains(node)
-                                && plan.restoration().drifted().contains(node.path()));
+                Stream.of(node.path())
+                        .filter(list -> !conflicts.contains(node)
+                                && plan.restoration().drifted().contains(list))
+                        .map(list -> tell('!', list, OTHER, UNCHANGED, " has another order on the device"));
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
-        int count = all.size();
-        add(Stream.concat(conflicts.stream().map(node -> line(node, plan)), others), all);
-        if (all.size() > count) {
-            BackendPreview lines = all.removeLast();
-            all.add(new BackendPreview(
-                    lines.backend(),
-                    "",
-                    lines.outcome(),
-                    lines.text(),
-                    conflicts.stream()
-                            .limit(LINES_MAX)
-                            .map(node -> conflict(node, plan))
-                            .toList()));
-        }
+        add(
+                Stream.concat(conflicts.stream().map(node -> line(node, plan)), others).toList(),
+                conflicts.stream().limit(LINES_MAX).map(node -> conflict(node, plan)).toList(),
+                all);
     }
 
-    private BackendPreview.Conflict conflict(Node node, Plan plan) {
+    private PreviewLine overwriting(Node node, Plan plan) {
         Path path = node.path();
-        if (node.kind() == Kind.ORDER) {
-            return new BackendPreview.Conflict(
-                    path,
-                    order(
-                            path,
-                            node.text()
-                                    .lines()
-                                    .map(Path::parse)
-                                    .filter(entry -> !Nodes.at(plan.to(), entry).isEmpty())),
-                    order(path, present),
-                    order(path, plan.to()));
-        }
-        return new BackendPreview.Conflict(
+        Content before = switch (node.kind()) {
+            case ORDER -> order(entries(node).filter(entry -> !Nodes.at(plan.to(), entry).isEmpty()));
+            case ABSENT -> NOTHING;
+            case UNKNOWN -> OTHER;
+            case VALUE, ENTRY -> value(node.text());
+        };
+        return new PreviewLine('!', path, before, content(node, plan.to()));
+    }
+
+    private Conflict conflict(Node node, Plan plan) {
+        Path path = node.path();
+        PreviewLine line = overwriting(node, plan);
+        boolean hasValue = node.kind() == Kind.ORDER || Nodes.isValue(PathResolver.logged(present.model(), path).schema());
+        return new Conflict(
                 path,
-                node.kind() == Kind.ABSENT ? null : node.kind() == Kind.UNKNOWN ? Mask.JSON : shown(path, node.text()),
-                Nodes.json(present, path).map(json -> shown(path, json)).orElse(null),
-                Nodes.json(plan.to(), path).map(json -> shown(path, json)).orElse(null));
+                line.before().equals(OTHER) ? Mask.JSON : shown(path, line.before()),
+                hasValue ? shown(path, content(node, present)) : null,
+                hasValue ? shown(path, line.after()) : null);
     }
 
-    private String order(Path list, TargetSnapshot configuration) {
-        return order(
-                list,
-                Nodes.at(configuration, list).stream()
-                        .map(entry -> entry.instance().path()));
+    /** What a configuration has in the place of a saved node. */
+    private static Content content(Node node, TargetSnapshot configuration) {
+        Stream<Match> found = Nodes.at(configuration, node.path()).stream();
+        return node.kind() == Kind.ORDER
+                ? order(found.map(entry -> entry.instance().path()))
+                : Content.of(found.findFirst().map(one -> JsonWriter.text(one.instance().schema(), one.node())));
     }
 
-    /** The keys of a list's first entries, as JSON. */
-    private String order(Path list, Stream<Path> entries) {
+    private static Content value(String json) {
+        return new Content(PreviewLine.Kind.VALUE, json);
+    }
+
+    private static Stream<Path> entries(Node order) {
+        return order.text().lines().map(Path::parse);
+    }
+
+    /** The keys of a list's first entries. */
+    private static Content order(Stream<Path> entries) {
         ArrayNode keys = JsonNodeFactory.instance.arrayNode();
         entries.limit(LINES_MAX)
                 .forEach(entry -> keys.add(
                         String.join(" ", entry.elements().getLast().keys().values())));
-        return shown(list, keys.toString());
+        return new Content(PreviewLine.Kind.ORDER, keys.toString());
     }
 
     private String line(Node node, Plan plan) {
-        BackendPreview.Conflict values = conflict(node, plan);
-        return "! " + node.path()
-                + switch (node.kind()) {
-                    case ABSENT ->
-                        " is missing on the device"
-                                + (Nodes.isEntity(PathResolver.logged(present.model(), node.path()))
-                                        ? "; it is written whole"
-                                        : "");
-                    case ORDER ->
-                        " has another order on the device"
-                                + (plan.restoration().restored().stream()
-                                                .anyMatch(back -> back.path().equals(node.path()))
-                                        ? ""
-                                        : "; it gets the configured one")
-                                + ": " + values.device() + " becomes " + values.next();
-                    case UNKNOWN ->
-                        !node.text().isEmpty()
-                                ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
-                                : values.configured() == null
-                                        ? " cannot be saved, so an undo will leave it as it is"
-                                        : " was changed on the device, and cannot be saved";
-                    default ->
-                        (Mask.JSON.equals(values.device())
-                                        ? " has another secret value on the device"
-                                        : " is " + values.device() + " on the device"
-                                                + (values.configured() == null ? "" : ", not " + values.configured()))
-                                + (values.next() == null
-                                        ? "; it is deleted"
-                                        : Mask.JSON.equals(values.next())
-                                                ? "; it is overwritten"
-                                                : "; it becomes " + values.next());
-                };
+        PreviewLine line = overwriting(node, plan);
+        Path path = node.path();
+        String configured = Nodes.json(present, path).map(json -> shown(path, json)).orElse(null);
+        return tell(line, (before, after) -> switch (node.kind()) {
+            case ABSENT ->
+                " is missing on the device"
+                        + (Nodes.isEntity(PathResolver.logged(present.model(), path)) ? "; it is written whole" : "");
+            case ORDER ->
+                " has another order on the device"
+                        + (plan.restoration().restored().stream().anyMatch(back -> back.path().equals(path))
+                                ? ""
+                                : "; it gets the configured one")
+                        + ": " + before + " becomes " + after;
+            case UNKNOWN ->
+                !node.text().isEmpty()
+                        ? " has another value on the device. An undo restores that, unless the device stores it as a hash"
+                        : configured == null
+                                ? " cannot be saved, so an undo will leave it as it is"
+                                : " was changed on the device, and cannot be saved";
+            case VALUE, ENTRY ->
+                (Mask.JSON.equals(before)
+                                ? " has another secret value on the device"
+                                : " is " + before + " on the device" + (configured == null ? "" : ", not " + configured))
+                        + (line.after().equals(NOTHING)
+                                ? "; it is deleted"
+                                : Mask.JSON.equals(after) ? "; it is overwritten" : "; it becomes " + after);
+        });
     }
 
     /** The leaf-lists in which the device keeps values that the configuration lacks, or the other way round. */
@@ -267,13 +303,14 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                     boolean isCorrected = state().policy().correctsDrift()
                             && plan.restoration().drifted().contains(list)
                             && !Nodes.at(present, list).isEmpty();
-                    return (isCorrected ? "! " : "~ ") + list + " becomes "
-                            + shown(list, Nodes.json(plan.to(), list).orElse("[]"))
+                    var line = new PreviewLine(
+                            isCorrected ? '!' : '~', list, UNSAID, value(Nodes.json(plan.to(), list).orElse("[]")));
+                    return tell(line, (_, values) -> " becomes " + values
                             + " on the device, which keeps the edits of others"
                             + (isCorrected
                                     ? ". Those are drift, and its next check corrects them unless you run 'trimtab drift "
                                             + present.target() + " --adopt'"
-                                    : "");
+                                    : ""));
                 })
                 .sorted();
     }
@@ -295,7 +332,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                                     "! " + list
                                             + ": a trunk without this list allows all VLANs, so the port then allows "
                                             + (next == null ? "all of them" : "only " + next) + "\n",
-                                    List.of(new BackendPreview.Conflict(
+                                    List.of(new Conflict(
                                             list,
                                             before,
                                             Nodes.json(present, list).orElse(null),
@@ -332,7 +369,13 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 Stream.of(released),
                 logged.edits().stream()
                         .filter(Edit.Put.class::isInstance)
-                        .map(edit -> "! " + edit.path() + ": where the device differs, " + then));
+                        .map(Edit.Put.class::cast)
+                        .map(put -> tell(
+                                '!',
+                                put.path(),
+                                OTHER,
+                                state().policy().adoptsDrift() ? value(put.json()) : UNSAID,
+                                ": where the device differs, " + then)));
     }
 
     private static Stream<String> hostKeys(LoggedChange logged) {
@@ -355,25 +398,29 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 : Stream.empty();
     }
 
-    private Stream<String> restored(Plan plan) {
+    private String restored(Node node, Plan plan) {
+        Path path = node.path();
+        return switch (node.kind()) {
+            case UNKNOWN ->
+                tell('!', path, UNSAID, content(node, plan.to()), " gets the earlier configured value, since the device's own was not saved");
+            case ORDER -> tell('~', path, UNSAID, order(entries(node)), " gets the order that it had on the device");
+            case ABSENT ->
+                plan.change().updates().stream()
+                        .filter(rest -> rest.path().equals(path))
+                        .findFirst()
+                        .map(rest -> value(new String(rest.json(), StandardCharsets.UTF_8)))
+                        .map(rest -> tell('!', path, UNSAID, rest, " was missing on the device; the values of others in it stay"))
+                        .orElseGet(() -> tell('-', path, UNSAID, NOTHING, " was missing on the device, and is left out"));
+            case ENTRY -> tell('=', path, UNSAID, Content.of(PreviewLine.Kind.ENTRY), " stays on the device");
+            case VALUE ->
+                Nodes.json(present, path).equals(Optional.of(node.text()))
+                        ? tell('=', path, UNSAID, value(node.text()), " stays on the device")
+                        : returns(path, node.text());
+        };
+    }
 
-        return plan.restoration().restored().stream().map(node -> {
-            if (node.kind() == Kind.UNKNOWN) {
-                return "! " + node.path() + " gets the earlier configured value, since the device's own was not saved";
-            }
-            if (node.kind() == Kind.ORDER) {
-                return "~ " + node.path() + " gets the order that it had on the device";
-            }
-            if (node.kind() == Kind.ABSENT) {
-                return plan.change().updates().stream()
-                                .anyMatch(rest -> rest.path().equals(node.path()))
-                        ? "! " + node.path() + " was missing on the device; the values of others in it stay"
-                        : "- " + node.path() + " was missing on the device, and is left out";
-            }
-            return node.kind() == Kind.ENTRY || Nodes.json(present, node.path()).equals(Optional.of(node.text()))
-                    ? "= " + node.path() + " stays on the device"
-                    : returns(node.path(), node.text());
-        });
+    private @Nullable String shown(Path path, Content content) {
+        return content.equals(NOTHING) ? null : shown(path, content.json());
     }
 
     private String shown(Path path, String json) {
@@ -386,23 +433,25 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
     }
 
     private String returns(Path path, String json) {
-        return "+ " + path + " " + shown(path, json) + " returns";
+        return tell(new PreviewLine('+', path, UNSAID, value(json)), (_, after) -> " " + after + " returns");
     }
 
     /** An entry that stays falls back to its defaults, which can bring a port up. */
     private Stream<String> leftBehind(Plan plan) {
         Predicate<Path> isRequested = change.rendered().negate();
         Stream<String> entries = Maps.filterKeys(plan.leftBehind(), isRequested::test).entrySet().stream()
-                .map(left ->
-                        "! " + left.getKey() + " afterwards: " + left.getValue().words());
+                .map(left -> tell('!', left.getKey(), UNSAID, Content.of(switch (left.getValue()) {
+                    case SHARED, NOT_SHOWN -> PreviewLine.Kind.REST;
+                    case UNRESTORED, ATTRIBUTE, KEPT -> PreviewLine.Kind.UNCHANGED;
+                }), " afterwards: " + left.getValue().words()));
         Stream<String> defaults = plan.removed().stream()
                 .filter(isRequested)
                 .filter(path -> ChangedPaths.isWithin(path, plan.leftBehind().keySet()))
                 .flatMap(path -> Nodes.at(present, path).stream())
                 .filter(leaf -> !leaf.instance().schema().defaults().isEmpty()
                         && !Nodes.isDefault(leaf.instance().schema(), leaf.node()))
-                .map(leaf -> "! " + leaf.instance().path() + " falls back to its default, "
-                        + String.join(", ", leaf.instance().schema().defaults()));
+                .map(leaf -> tell('!', leaf.instance().path(), UNSAID, NOTHING, " falls back to its default, "
+                        + String.join(", ", leaf.instance().schema().defaults())));
         return Stream.concat(entries, defaults);
     }
 
@@ -412,7 +461,7 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 Maps.filterValues(change.ownedLists(), members -> !members.equals(TargetChange.RELEASED));
         PresentTree device = planner.reads().at(List.copyOf(owned.keySet()), present);
         return owned.entrySet().stream()
-                .flatMap(list -> lines(
+                .flatMap(list -> removed(
                         new OwnedList(
                                 present.model(),
                                 list.getKey(),
@@ -422,9 +471,9 @@ public record DevicePreview(DevicePlanner planner, TargetChange change, TargetSn
                 .sorted();
     }
 
-    private Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {
+    private Stream<String> removed(OwnedList list, Predicate<NodeKey> stays) {
         return Stream.concat(
-                list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + shown(edit.path(), edit.before())),
+                list.deletes(stays).stream().map(edit -> tell(new PreviewLine('-', edit.path(), value(edit.before()), NOTHING), (before, _) -> " " + before)),
                 list.unreadable().stream()
                         .filter(entry -> !stays.test(NodeKey.of(entry)))
                         .map(entry -> "! " + entry + " cannot be removed: it has nodes that the model does not know"));

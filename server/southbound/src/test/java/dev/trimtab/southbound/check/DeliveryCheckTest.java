@@ -51,6 +51,12 @@ class DeliveryCheckTest {
             LEAF            | ADOPT | false | failed_read, exchange, change motd=u, timer
             LEAF            | CORRECT | false | import, exchange, undo 1, restart
             LEAF            | CORRECT | false | service motd=b, lost_answer, service motd=b, restart
+            ORDERED_LIST    | REPORT | false | import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2
+            CHOICE          | REPORT | false | service clock/city=s, colleague clock/utc/offset=c, service clock/city=s
+            LEAF            | REPORT | false | lost_answer, change motd=u, undo 1
+            ORDERED_LIST    | REPORT | false | lost_answer, change rule[u]/action=drop ^rule[u], undo 1
+            ORDERED_LIST    | REPORT | false | import, colleague -rule[a], failed_read, change rule[a]/action=drop
+            LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
@@ -78,14 +84,15 @@ class DeliveryCheckTest {
         long sequences = 0;
         long executed = 0;
         for (Shape shape : Shape.values()) {
-            for (Setting setting : Setting.ALL) {
-                if (wanted.matcher(shape + " " + setting).find()) {
-                    var explorer = new Explorer(shape, setting);
-                    explorer.explore(length);
-                    explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
-
-                    sequences += explorer.sequences;
-                    executed += explorer.executed;
+            for (Setting netconf : Setting.ALL) {
+                for (Setting setting : List.of(netconf, netconf.overGnmi())) {
+                    if (wanted.matcher(shape + " " + setting).find()) {
+                        var explorer = new Explorer(shape, setting);
+                        explorer.explore(hasTurn(shape, setting) ? length : length - 1);
+                        explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
+                        sequences += explorer.sequences;
+                        executed += explorer.executed;
+                    }
                 }
             }
         }
@@ -95,6 +102,12 @@ class DeliveryCheckTest {
                 .as("the log has each step")
                 .isEmpty();
         return sequences;
+    }
+
+    /** The two kinds of reads share the longest sequences, so that each shape has them with both, under different policies. */
+    private static boolean hasTurn(Shape shape, Setting setting) {
+        return Boolean.getBoolean("trimtab.check.both")
+                || setting.readsExactly() == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
     }
 
     private static String story(Shape shape, String steps) {

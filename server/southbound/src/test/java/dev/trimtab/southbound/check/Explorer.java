@@ -48,13 +48,23 @@ final class Explorer {
                 scene(server, server.key()),
                 "",
                 List.of(),
-                new Told("", false, "", "", ""));
+                new Told("", false, "", "", List.of()));
         return setting.isExclusive()
                 ? next(world, new Step(Step.Kind.IMPORT, "")).orElseThrow()
                 : world;
     }
 
     void explore(int length) {
+        explore(length, false);
+    }
+
+    /** The story of the first sequence that breaks a rule; empty if there is none. */
+    Optional<String> firstFinding(int length) {
+        explore(length, true);
+        return findings.values().stream().map(this::story).findFirst();
+    }
+
+    private void explore(int length, boolean stopsAtFirst) {
         List<Step> steps = shape.steps(length);
         Multiset<String> counts = HashMultiset.create(List.of(""));
         Map<String, World> level = Map.of("", start());
@@ -64,6 +74,9 @@ final class Explorer {
             for (Map.Entry<String, World> from : level.entrySet()) {
                 int count = counts.count(from.getKey());
                 for (Step step : steps) {
+                    if (stopsAtFirst && !findings.isEmpty()) {
+                        return;
+                    }
                     if (left == 0) {
                         sequences += !step.kind().isFault() && tryLast(from.getValue(), step) ? count : 0;
                         continue;
@@ -133,7 +146,7 @@ final class Explorer {
                     scene(server, key),
                     key,
                     Stream.concat(from.steps().stream(), Stream.of(step)).toList(),
-                    told);
+                    setting.plant().told(told));
         });
     }
 
@@ -142,7 +155,7 @@ final class Explorer {
                 server.configuration(),
                 server.device(),
                 server.transactions(),
-                states.computeIfAbsent(key, _ -> server.look()));
+                states.computeIfAbsent(key, _ -> setting.plant().shown(server.look())));
     }
 
     /** Tells a sequence step by step. A broken rule comes last, without a line break. */

@@ -1,17 +1,12 @@
 package dev.trimtab.southbound.check;
 
-import dev.trimtab.core.target.ConnectionSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +14,8 @@ import org.jspecify.annotations.Nullable;
  * docs/contributing/delivery-check.md has the rules, whose numbers begin each verdict. Not thread-safe.
  */
 public final class Judge {
-    private static final Pattern PATH = Pattern.compile("/box[\\w/\\[\\]=.]*[\\w\\]]");
-    private static final Pattern WHOLE = Pattern.compile("(?m)^! (\\S+) .*written whole$");
-    private static final Pattern RETURNS = Pattern.compile("(?m)^\\+ (\\S+) \"(\\w+)\" returns");
     /** The refusals that a retry ends, or turns into one with advice. */
     private static final String RETRIED = ".*(is locked|mandatory leaf|tried again).*";
-
-    private static final String RULES = "/box/rule";
 
     private final Setting setting;
 
@@ -37,8 +27,11 @@ public final class Judge {
     /** What each transaction that was sent by itself has done to the device. */
     private final Map<Integer, Effect> effects;
 
-    /** The transactions that the device has not confirmed. */
-    private final List<Waiting> waiting;
+    /** The requests that the device has not confirmed. */
+    private final List<Request> waiting;
+
+    /** The places that the server takes for hidden, since the device has ignored what it was sent there. */
+    private final Set<String> unshown;
 
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
@@ -48,11 +41,6 @@ public final class Judge {
 
     /** What anybody can see between two steps. */
     public record Scene(Values configuration, Values device, int transactions, Told.State state) {}
-
-    private record Effect(Values before, Values after, boolean wasRead) {}
-
-    /** @param undone the number of the transaction that it takes back; 0 for none */
-    private record Waiting(int number, int undone, boolean isImport, Values before, Values after, String preview) {}
 
     /** A broken rule. */
     public static final class Verdict extends RuntimeException {
@@ -76,6 +64,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
+ this.unshown = new TreeSet<>();
     }
 
     Judge(Judge other) {
@@ -84,6 +73,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
+ this.unshown = new TreeSet<>(other.unshown);
         this.fault = other.fault;
         this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
@@ -91,7 +81,7 @@ public final class Judge {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + unshown + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     String historyKey() {
@@ -106,11 +96,13 @@ public final class Judge {
         }
         if (step.kind() != Step.Kind.COLLEAGUE) {
             note(step, before, told, after);
-            new Round(step, before, told, after).judge();
-            if (!Set.of("", "pending", "refused", Told.DENIED).contains(told.status())) {
+            judge(new Round(setting, step, fault, before, told, after, List.copyOf(waiting), effects, unshown));
+ told.from(Statement.Source.UNSHOWN).forEach(one -> unshown.add(one.place()));
+            if (told.isConfirmed()) {
                 waiting.clear();
             }
             fault = null;
+            unshown.removeIf(place -> after.configuration().nodes().stream().noneMatch(node -> Values.isWithin(node, place)));
         }
         judgeState(after);
     }
@@ -136,26 +128,39 @@ public final class Judge {
             if (step.kind() == Step.Kind.SERVICE
                     && after.configuration().nodes().size()
                             < before.configuration().nodes().size()) {
-                undone = -1;
+                undone = Request.SERVICE;
             }
-            waiting.add(new Waiting(
-                    step.kind() == Step.Kind.SERVICE ? -1 : number,
+            waiting.add(new Request(
+                    step.kind() == Step.Kind.SERVICE ? Request.SERVICE : number,
                     undone,
                     isImport,
                     before.configuration().hashed(),
                     after.configuration().hashed(),
-                    told.preview()));
+                    sight(told),
+                    told.statements().stream().filter(Statement::isOfPreview).toList()));
             if (isImport) {
                 imports.add(number);
             } else if (step.kind() == Step.Kind.VALUE || ofValues.contains(undone)) {
                 ofValues.add(number);
             }
         }
+        if (step.kind().isCorrection() && !told.status().equals(Told.DENIED)) {
+            Values configuration = after.configuration().hashed();
+            waiting.add(new Request(
+                    0, 0, false, configuration, configuration, sight(told), told.from(Statement.Source.PLAN)));
+        }
         if (step.kind() == Step.Kind.IMPORT && !told.status().equals(Told.DENIED)) {
             isAllImported = true;
         } else if (imports.contains(undone)) {
             isAllImported = false;
         }
+    }
+
+    private Request.Sight sight(Told told) {
+        if (told.foreseesRefusal() || told.preview().equals("held")) {
+            return Request.Sight.NONE;
+        }
+        return fault == Step.Kind.FAILED_READ ? Request.Sight.UNREAD : Request.Sight.READ;
     }
 
     private void judgeState(Scene scene) {
@@ -171,7 +176,7 @@ public final class Judge {
                         "5 in-sync, but the device has more",
                         node);
             }
-            require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", RULES);
+            require(device.hasOrderOf(configuration), "5 in-sync, but the order differs", device.rules());
         }
         String message = scene.state().message();
         require(
@@ -182,301 +187,82 @@ public final class Judge {
                 message);
     }
 
-    private static void require(boolean holds, String rule, String detail) {
+    static void require(boolean holds, String rule, Object detail) {
         if (!holds) {
-            throw new Verdict(rule, detail);
+            throw new Verdict(rule, detail.toString());
         }
     }
 
-    /** Whether a text has the path of a node, or of an entry, list or inner container around it. */
-    private static boolean names(String text, String node) {
-        return PATH.matcher(text).results().anyMatch(path -> Values.isWithin(node, path.group()));
+    private List<Request> transactions() {
+        return waiting.stream().filter(one -> one.number() != 0).toList();
     }
 
-    /** One step of the server, with all the transactions that it may have sent. */
-    private final class Round {
-        private final Step step;
-        private final Scene before;
-        private final Told told;
-        private final Scene after;
-        private final Values had;
-        private final Values has;
-        private final Values wanted;
-        private final String said;
-        private final boolean isUnread = fault == Step.Kind.FAILED_READ;
+    private void judge(Round round) {
+        var promise = new Promise(round);
+        judgeValues(round);
+        new WriteRules(round, promise).judge();
+        new AnswerRules(round, promise).judge();
+        judgeAdvice(round);
+        judgeUndo(round);
+        noteEffect(round);
+    }
 
-        /** Whether the configuration may be written as a whole. What that overwrites is named, unless a fault has prevented that. */
-        private final boolean corrects;
+    /** Naming the other values does not allow to change them. Only a correction may, or the repair of a Set without an answer. */
+    private void judgeValues(Round round) {
+        boolean isOnlyOfValues = transactions().stream().allMatch(one -> one.isImport() || ofValues.contains(one.number()))
+                && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
+        boolean mayCorrect = round.corrects() && round.step().kind().compareTo(Step.Kind.IMPORT) > 0;
+        require(
+                !isOnlyOfValues
+                        || mayCorrect
+                        || round.isIgnored()
+                        || round.had().differences(round.has()).stream().allMatch(round::changes),
+                "4 another value of the leaf-list changes",
+                round.has());
+    }
 
-        /** The nodes that the waiting changes are about. */
-        private final Set<String> changed = new TreeSet<>();
-
-        Round(Step step, Scene before, Told told, Scene after) {
-            this.step = step;
-            this.before = before;
-            this.told = told;
-            this.after = after;
-            this.had = before.device().effective();
-            this.has = after.device().effective();
-            this.wanted = after.configuration().effective();
-            this.said = waiting.stream().map(Waiting::preview).collect(Collectors.joining("\n")) + "\n" + told.preview()
-                    + "\n" + told.message() + "\n" + told.audit();
-            this.corrects = step.kind() == Step.Kind.CORRECT
-                    || step.kind() == Step.Kind.FORCE
-                    || setting.policy() == ConnectionSettings.Drift.Policy.CORRECT;
-            boolean adopts = setting.policy() == ConnectionSettings.Drift.Policy.ADOPT;
-            waiting.forEach(one -> one.before().differences(one.after()).stream()
-                    .filter(node -> !one.isImport()
-                            || (adopts && one.undone() > 0 && one.after().has(node) && !had.equals(has)))
-                    .forEach(changed::add));
+    /** An undo is judged if it is sent alone, or with the change that it takes back. The device may have taken that without saying so. */
+    private void judgeUndo(Round round) {
+        if (!round.hasNewTransaction() || round.isIgnored() || !isSent(round)) {
+            return;
         }
+        Request undo = waiting.getLast();
+        if (!undo.isImport()
+                && (waiting.size() == 1 || (waiting.size() == 2 && waiting.getFirst().number() == undo.undone()))) {
+            round.undoneBy(undo).ifPresent(undone -> new UndoRules(round, undone).judge());
+        }
+    }
 
-        void judge() {
-            judgeValues();
-            had.differences(has).forEach(this::judgeWrite);
-            judgeOrder();
-            judgeAnswer();
-            judgeAdvice();
-            // A retry that overwrites a colleague's edit has another effect than its first try.
-            waiting.forEach(one -> effects.computeIfPresent(
-                    one.number(),
-                    (_, first) ->
-                            Collections.disjoint(first.after().differences(had), had.differences(has)) ? first : null));
-            if (waiting.size() == 1
-                    && !waiting.getFirst().isImport()
-                    && !Set.of("", "refused").contains(told.status())
-                    && !told.preview().equals("held")) {
-                Waiting only = waiting.getFirst();
-                boolean isFirstTry = after.transactions() > before.transactions();
-                Effect undone = effects.get(only.undone());
-                if (undone != null && isFirstTry) {
-                    judgeUndo(undone);
-                }
-                effects.remove(-1);
-                if (isFirstTry && told.audit().isEmpty() && only.undone() >= 0) {
-                    effects.put(only.number(), new Effect(had, has, !isUnread));
-                }
-            } else if (waiting.stream().anyMatch(one -> one.number() < 0)) {
-                effects.remove(-1);
+    private static boolean isSent(Round round) {
+        return round.told().isConfirmed() || !round.has().equals(round.had());
+    }
+
+    private void noteEffect(Round round) {
+        Values had = round.had();
+        Set<String> written = had.differences(round.has());
+        // A retry that overwrites a colleague's edit has another effect than its first try.
+        waiting.forEach(one -> effects.computeIfPresent(
+                one.number(), (_, first) -> Collections.disjoint(first.after().differences(had), written) ? first : null));
+        if (waiting.stream().anyMatch(one -> one.number() == Request.SERVICE)) {
+            effects.remove(Request.SERVICE);
+        }
+        if (round.hasNewTransaction() && round.isFresh()) {
+            Request only = waiting.getFirst();
+            boolean hasArrived = isSent(round) || fault == Step.Kind.LOST_ANSWER;
+            if (hasArrived && !only.isImport() && only.undone() != Request.SERVICE
+                    && round.told().from(Statement.Source.AUDIT).isEmpty()) {
+                effects.put(only.number(), new Effect(had, round.has(), !round.isUnread(), round.isIgnored()));
             }
         }
+    }
 
-        /** Naming the other values does not allow to change them. Only a correction may, or the repair of a Set without an answer. */
-        private void judgeValues() {
-            boolean isOnlyOfValues = waiting.stream().allMatch(one -> one.isImport() || ofValues.contains(one.number()))
-                    && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
-            boolean mayCorrect = corrects && step.kind().compareTo(Step.Kind.IMPORT) > 0;
-            require(
-                    !isOnlyOfValues || mayCorrect || changed.containsAll(had.differences(has)),
-                    "4 another value of the leaf-list changes",
-                    has.toString());
-        }
-
-        private void judgeWrite(String node) {
-            boolean isAsWanted = Objects.equals(has.get(node), wanted.get(node));
-            boolean isUnlogged = corrects && fault != null && isAsWanted;
-            if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(isUnread && !corrects)) {
-                wanted.nodes().stream()
-                        .filter(inner -> Values.isWithin(inner, node))
-                        .forEach(inner -> require(
-                                has.has(inner) || said.contains("- " + inner),
-                                "2 a part of an entry is created",
-                                inner));
-            }
-            String rule = Values.entryAround(node)
-                    .filter(entry -> entry.startsWith(RULES))
-                    .orElse("");
-            require(
-                    !has.has(rule)
-                            || wanted.has(rule)
-                            || has.has(node)
-                            || said.contains("= " + rule)
-                            || !changed.contains(rule + "/action"),
-                    "2 a part of a rule stays",
-                    node);
-            if (names(said, node) || isUnlogged || isEmptied(node) || isRestoredUnseen(node)) {
-                return;
-            }
-            boolean isOurs = waiting.stream()
-                    .anyMatch(one -> Objects.equals(had.get(node), one.before().get(node))
-                            || (one.after().has(node)
-                                    && Objects.equals(had.get(node), one.after().get(node))));
-            // The result of a retry names what it overwrites, and one without an answer has no result.
-            boolean isUntold = fault == Step.Kind.LOST_ANSWER && !isPreviewed();
-            require(isOurs || isUnread || isUntold || !had.has(node), "4 a colleague's value goes unnamed", node);
-            require(
-                    (isAsWanted && changed.contains(node)) || ((isUnread || isUntold) && isBlind(node)),
-                    "1 a write that no preview showed",
-                    node);
-        }
-
-        /** Whether a change that cannot read has to write this too: another case, a member of its leaf-list, or the entry around it. */
-        private boolean isBlind(String node) {
-            String around = node.contains("/clock/") ? "/box/clock" : node.replaceFirst("\\[\\.=.*", "");
-            return changed.stream().anyMatch(other -> Values.isWithin(other, around));
-        }
-
-        /** While another device answers, an undo has no preview. The node may then get only what it had before the undone change. */
-        private boolean isRestoredUnseen(String node) {
-            return step.kind() == Step.Kind.EXCHANGE
-                    && waiting.stream()
-                            .filter(one -> one.undone() != 0 && one.preview().equals("held"))
-                            .map(one -> Optional.ofNullable(effects.get(one.undone())))
-                            .anyMatch(undone -> undone.map(effect -> Objects.equals(
-                                            has.get(node), effect.before().get(node)))
-                                    .orElse(true));
-        }
-
-        private boolean isPreviewed() {
-            return waiting.size() == 1 && after.transactions() > before.transactions();
-        }
-
-        /** Whether it is an entry that comes or goes with named nodes in it. */
-        private boolean isEmptied(String node) {
-            return Values.isEntry(node)
-                    && had.differences(has).stream()
-                            .anyMatch(inner -> Values.isWithin(inner, node) && names(said, inner));
-        }
-
-        private void judgeOrder() {
-            boolean isReordered = waiting.stream()
-                    .anyMatch(one -> !one.before().hasOrderOf(one.after())
-                            || !one.after().rules().containsAll(one.before().rules()));
-            require(
-                    has.hasOrderOf(had)
-                            || (isReordered && has.hasOrderOf(wanted))
-                            || names(said, RULES)
-                            || (corrects && fault != null),
-                    "1 a move that no preview showed",
-                    RULES);
-            boolean hasReturned = has.rules().stream().anyMatch(rule -> !had.has(rule) && wanted.has(rule));
-            require(
-                    !hasReturned || !had.hasOrderOf(wanted) || has.hasOrderOf(wanted) || isUnread || names(said, RULES),
-                    "2 an entry is not in its place",
-                    RULES);
-        }
-
-        private void judgeAnswer() {
-            boolean isRefused = told.status().equals("refused");
-            require(
-                    !(isRefused || told.status().equals(Told.DENIED)) || has.equals(had),
-                    "1 a refused step has written",
-                    told.message());
-            if (step.kind().compareTo(Step.Kind.IMPORT) < 0
-                    && fault != Step.Kind.REFUSAL
-                    && before.state().sync().matches("in-sync|drifted")) {
-                require(
-                        isRefused == told.foreseesRefusal()
-                                || (isUnread && told.preview().contains("cannot be read")),
-                        "1 the preview is wrong about a refusal",
-                        told.message());
-                // A rule is moved by writing it again and deleted only whole, and a service's values are sent together
-                // with those of others.
-                require(
-                        !isRefused
-                                || !isUnread
-                                || told.message()
-                                        .matches(
-                                                ".*((order|values) of .* cannot be changed|only a part of|mandatory leaf).*"),
-                        "4 a failed read blocks a change",
-                        told.message());
-            }
-            require(
-                    isUnread
-                            || told.preview()
-                                    .lines()
-                                    .noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")),
-                    "4 a readable value is not saved",
-                    told.preview());
-            if (told.status().equals("applied")) {
-                WHOLE.matcher(told.preview())
-                        .results()
-                        .forEach(line -> require(has.has(line.group(1)), "1 an entry is not written", line.group()));
-                changed.forEach(node -> require(
-                        Objects.equals(has.get(node), wanted.get(node))
-                                || names(said, node)
-                                || isKept(node)
-                                || isRestoredUnseen(node),
-                        "5 applied, but the device differs",
-                        node));
-                RETURNS.matcher(waiting.size() == 1 ? told.preview() : "")
-                        .results()
-                        .forEach(line -> require(
-                                line.group(2).equals(after.device().get(line.group(1))),
-                                "1 a value does not return",
-                                line.group()));
-            }
-        }
-
-        /** Whether the device keeps what it had before any of the waiting changes, and the configuration does not have either. */
-        private boolean isKept(String node) {
-            Effect undone = effects.get(waiting.getLast().undone());
-            return Objects.equals(had.get(node), has.get(node))
-                    && (waiting.size() > 1
-                            || (waiting.getLast().undone() < 0 && undone == null)
-                            || (undone != null
-                                    && undone.before().has(node)
-                                    && Objects.equals(undone.before().get(node), has.get(node)))
-                            || (Values.isEntry(node)
-                                    && has.nodes().stream()
-                                            .anyMatch(inner -> !inner.equals(node) && Values.isWithin(inner, node))));
-        }
-
-        private void judgeUndo(Effect undone) {
-            String warnings =
-                    told.preview().lines().filter(line -> line.startsWith("!")).collect(Collectors.joining("\n")) + "\n"
-                            + told.audit();
-            for (String node : undone.before().nodes()) {
-                Values.entryAround(node)
-                        .filter(entry -> has.has(entry) && !had.has(entry) && !wanted.has(entry) && !isUnread)
-                        .ifPresent(_ -> require(has.has(node), "2 a part of an entry returns", node));
-            }
-            for (String node : undone.before().differences(undone.after())) {
-                boolean isUntouched =
-                        Objects.equals(had.get(node), undone.after().get(node));
-                if (!isUntouched
-                        || names(warnings, node)
-                        || isUnread
-                        || !isSurrounded(node, undone)
-                        || (step.kind() == Step.Kind.SERVICE && wanted.has(node))) {
-                    continue;
-                }
-                if (undone.wasRead()) {
-                    require(
-                            Objects.equals(has.get(node), undone.before().get(node)),
-                            "3 an undo does not restore",
-                            node);
-                } else {
-                    require(
-                            step.kind() == Step.Kind.SERVICE
-                                    || has.has(node)
-                                    || !had.has(node)
-                                    || !undone.before().has(node)
-                                    || (node.contains("/clock/") && warnings.contains("/clock/")),
-                            "3 an undo deletes what was not read",
-                            node);
-                }
-            }
-            require(
-                    !undone.wasRead()
-                            || isUnread
-                            || !had.rules().equals(undone.after().rules())
-                            || has.hasOrderOf(undone.before())
-                            || names(warnings, RULES),
-                    "3 an undo does not restore the order",
-                    RULES);
-        }
-
-        /** Whether the entry or the choice around a node is as the change left it. */
-        private boolean isSurrounded(String node, Effect undone) {
-            String around = Values.isEntry(node)
-                    ? node
-                    : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
-            return around.equals("/box")
-                    || had.differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
-        }
-
-        private void judgeAdvice() {
+        private void judgeAdvice(Round round) {
+Step step = round.step();
+Scene before = round.before();
+Scene after = round.after();
+Told told = round.told();
+Values had = round.had();
+Values has = round.has();
             long lost = had.nodes().stream().filter(node -> !has.has(node)).count();
             isForced = step.kind() == Step.Kind.FORCE
                     || (isForced
@@ -484,7 +270,7 @@ public final class Judge {
                             && before.state().sync().matches("refused|pending"));
             require(
                     isForced
-                            || !changed.isEmpty()
+                            || waiting.stream().anyMatch(one -> !one.isImport() && !one.before().equals(one.after()))
                             || lost <= 3
                             || 2 * lost <= had.nodes().size(),
                     "6 a correction deletes most of the device",
@@ -498,8 +284,8 @@ public final class Judge {
                             && !before.state().sync().equals("refused");
                 case UNDO ->
                     advice.contains("ndo")
-                            && waiting.size() == 2
-                            && waiting.getLast().undone() == waiting.getFirst().number();
+                            && transactions().size() == 2
+                            && transactions().getLast().undone() == transactions().getFirst().number();
                 case IMPORT -> advice.contains("trimtab import");
                 case TIMER -> advice.matches(RETRIED);
                 default -> false;
@@ -515,11 +301,10 @@ public final class Judge {
                     : sync.equals("in-sync") || sync.equals("pending");
             // No adoption takes a hash, and the next one says so.
             boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
-                    && wanted.differences(has).stream().allMatch(node -> node.endsWith("/password"));
+                    && round.wanted().differences(has).stream().allMatch(node -> node.endsWith("/password"));
             require(
                     isOver || hasMoreAdvice || lacksOnlyPasswords,
                     "6 the advice does not help",
                     advice + " -> " + after.state());
         }
-    }
 }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Records in a map, which is cheap to copy. */
-record MapRecords(NavigableMap<String, StoredRecord> all) implements RecordStore {
+record MapRecords(NavigableMap<String, StoredRecord> all, Plant plant) implements RecordStore {
     MapRecords copy() {
-        return new MapRecords(new TreeMap<>(all));
+        return new MapRecords(new TreeMap<>(all), plant);
     }
 
     @Override
@@ -31,6 +31,7 @@ record MapRecords(NavigableMap<String, StoredRecord> all) implements RecordStore
         changes.forEach(change -> all.compute(
                 change.key(),
                 (key, _) -> change.value()
+                        .filter(_ -> plant.stores(key))
                         .map(value -> new StoredRecord(key, 1, value))
                         .orElse(null)));
         return true;

@@ -89,10 +89,17 @@ public enum Shape {
         steps.add(new Step(Step.Kind.SERVICE, service));
         IntStream.rangeClosed(1, transactions)
                 .forEach(number -> steps.add(new Step(Step.Kind.UNDO, Integer.toString(number))));
-        Stream.of(Step.Kind.values())
-                .filter(kind -> kind.compareTo(Step.Kind.IMPORT) >= 0
-                        && (kind != Step.Kind.PRIOR_IMPORT || this == LEAF_LIST || this == ORDERED_LIST))
-                .forEach(kind -> steps.add(new Step(kind, "")));
+        Stream.of(Step.Kind.values()).filter(this::hasPlain).forEach(kind -> steps.add(new Step(kind, "")));
         return steps;
+    }
+
+    /** Whether a step without an argument is tried. A secret that a device has ignored cannot be told from one that it has hashed. */
+    private boolean hasPlain(Step.Kind kind) {
+        return switch (kind) {
+            case PRIOR_IMPORT -> this == LEAF_LIST || this == ORDERED_LIST;
+            case IGNORED_SET, IGNORED_UPDATES -> this != READABLE_SECRET && this != UNREADABLE_SECRET;
+            case FALSE_REFUSAL -> false;
+            default -> kind.compareTo(Step.Kind.IMPORT) >= 0;
+        };
     }
 }

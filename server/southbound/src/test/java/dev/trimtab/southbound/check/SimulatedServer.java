@@ -77,6 +77,7 @@ final class SimulatedServer implements BackendHistory {
             Step.Kind.RESTART,
             Step.Kind.EXCHANGE);
 
+    private final Setting setting;
     private final ManagementPolicy policy;
     private final MapRecords store;
 
@@ -112,14 +113,15 @@ final class SimulatedServer implements BackendHistory {
     private BackendRecords records;
     private String status = "";
     private String message = "";
-    private String audit = "";
+    private final List<Statement> statements = new ArrayList<>();
 
     SimulatedServer(Values values, Setting setting) {
+        this.setting = setting;
         this.policy = new ManagementPolicy(
                 new ConnectionSettings.Drift(setting.policy(), Duration.ofMinutes(5)),
                 setting.isExclusive(),
                 ConnectionSettings.Messages.UNBOUNDED);
-        this.store = new MapRecords(new TreeMap<>());
+        this.store = new MapRecords(new TreeMap<>(), setting.plant());
         this.log = new ArrayList<>(List.of(Configurations.first()));
         this.saved = new HashMap<>();
         this.sent = new TreeSet<>(Set.of(0));
@@ -127,11 +129,12 @@ final class SimulatedServer implements BackendHistory {
         this.values = values;
         this.neighbour = Configurations.ofNeighbour(values.edited("host=n"));
         this.known = Known.confirmed(now());
-        this.device = new CheckDevice(values, null);
+        this.device = new CheckDevice(values, null, setting);
         this.records = new BackendRecords(store, ID);
     }
 
     SimulatedServer(SimulatedServer other) {
+        this.setting = other.setting;
         this.policy = other.policy;
         this.store = other.store.copy();
         this.log = new ArrayList<>(other.log);
@@ -251,9 +254,10 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private void connect(Step.@Nullable Kind with) {
-        device = new CheckDevice(values, with);
+        device = new CheckDevice(values, with, setting);
         records = new BackendRecords(store, ID);
-        status = message = audit = "";
+        status = message = "";
+        statements.clear();
     }
 
     private Optional<Told> carryOut(Step step) {
@@ -285,7 +289,7 @@ final class SimulatedServer implements BackendHistory {
     }
 
     private Told told(String preview, boolean foreseesRefusal) {
-        return new Told(preview, foreseesRefusal, status, message, audit);
+        return new Told(preview, foreseesRefusal, status, message, List.copyOf(statements));
     }
 
     private Told commit(Version next) {
@@ -305,9 +309,11 @@ final class SimulatedServer implements BackendHistory {
 
     private List<BackendPreview> preview(TargetChange change) {
         try {
-            return isHeld || isAnother
-                    ? List.of(BackendPreview.unknown(ID, "held"))
-                    : new DevicePreview(planner(), change, now()).all(_ -> List.of());
+            var preview = new DevicePreview(planner(), change, now());
+            List<BackendPreview> all =
+                    isHeld || isAnother ? List.of(BackendPreview.unknown(ID, "held")) : preview.all(_ -> List.of());
+            preview.lines().forEach(line -> statements.add(Statement.of(line)));
+            return all;
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return List.of(BackendPreview.unknown(ID, String.valueOf(e.getMessage())));
         }
@@ -322,7 +328,7 @@ final class SimulatedServer implements BackendHistory {
             records.imports().add(now().revision(), List.of(Path.ROOT));
             return told;
         } catch (BackendRefusedException | BackendUnavailableException | FailureException e) {
-            return Optional.of(new Told("", false, Told.DENIED, String.valueOf(e.getMessage()), ""));
+            return Optional.of(Told.denied(String.valueOf(e.getMessage())));
         }
     }
 
@@ -379,18 +385,15 @@ final class SimulatedServer implements BackendHistory {
         }
         CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld, null), Instant.EPOCH, null);
         if (plan.deletesMost() != (kind == Step.Kind.FORCE)) {
-            return Optional.of(new Told("", false, Told.DENIED, plan.checked().reason(), ""))
+            return Optional.of(Told.denied(plan.checked().reason()))
                     .filter(_ -> plan.deletesMost());
         }
-        String preview = plan.checked().drift().stream()
-                .flatMap(found -> found.edits().stream())
-                .map(edit -> "! " + edit.path())
-                .collect(Collectors.joining("\n"));
+        plan.checked().drift().ifPresent(found -> statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
         isHeld = false;
         correction = kind;
         isRequestLast = true;
         deliver();
-        return Optional.of(told(preview, false));
+        return Optional.of(told("", false));
     }
 
     private Told timer() {
@@ -571,7 +574,8 @@ final class SimulatedServer implements BackendHistory {
         refusal = "";
         status = evidence.status().word();
         message += evidence.remark();
-        audit += plan.corrected().stream().map(edit -> edit.path() + " ").collect(Collectors.joining());
+        statements.addAll(Statement.of(evidence));
+        statements.addAll(Statement.of(Statement.Source.AUDIT, plan.corrected()));
     }
 
     private TargetSnapshot now() {
@@ -592,7 +596,7 @@ final class SimulatedServer implements BackendHistory {
                 unanswered.stream()
                         .map(one -> new LateSets.Request(one, List.copyOf(lateDeletes)))
                         .toList());
-        return new DeliveryState(ID, policy, held, this, records, Configurations::claims, _ -> false);
+        return new DeliveryState(ID, policy, held, setting.plant().recalled(this), records, Configurations::claims, _ -> false);
     }
 
     @Override

@@ -33,7 +33,17 @@ public record Step(Kind kind, String argument) {
         EXCHANGE,
         REFUSAL,
         FAILED_READ,
-        LOST_ANSWER;
+        LOST_ANSWER,
+        /** The device acknowledges a Set, and does nothing. */
+        IGNORED_SET,
+        /** The device takes a Set's deletes, ignores the rest, and acknowledges it. */
+        IGNORED_UPDATES,
+        /** The device carries a Set out, and answers with an error. */
+        FALSE_REFUSAL;
+
+        boolean isCorrection() {
+            return this == CORRECT || this == FORCE;
+        }
 
         public boolean isFault() {
             return compareTo(REFUSAL) >= 0;

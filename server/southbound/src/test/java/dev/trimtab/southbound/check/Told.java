@@ -1,17 +1,45 @@
 package dev.trimtab.southbound.check;
 
+import java.util.List;
+
 /**
  * All that a user is told about one step.
  *
- * @param preview of the change or the correction
+ * @param preview the text of a change's preview, or what an adoption leaves out
  * @param status of the newest transaction at the device, or {@link #DENIED}
  * @param message of that status
- * @param audit the paths that the audit log names as corrected
+ * @param statements of the preview or the correction's plan, and then of the results and the audit log
  */
-public record Told(String preview, boolean foreseesRefusal, String status, String message, String audit) {
+public record Told(String preview, boolean foreseesRefusal, String status, String message, List<Statement> statements) {
     /** The request was refused, and nothing is stored. */
     public static final String DENIED = "denied";
 
     /** A target's state and its message, after {@code trimtab drift}. */
-    public record State(String sync, String message) {}
+    public record State(String sync, String message) {
+        /** Whether nothing waits, and nothing is held. */
+        boolean isSettled() {
+            return sync.equals("in-sync") || sync.equals("drifted");
+        }
+    }
+
+    static Told denied(String message) {
+        return new Told("", false, DENIED, message, List.of());
+    }
+
+    /** Whether the device has acknowledged what was waiting. */
+    boolean isConfirmed() {
+        return status.equals("applied") || status.equals("differs") || status.equals("not-verified");
+    }
+
+    List<Statement> from(Statement.Source source) {
+        return statements.stream().filter(one -> one.source() == source).toList();
+    }
+
+    Told withStatus(String other) {
+        return new Told(preview, foreseesRefusal, other, message, statements);
+    }
+
+    Told with(List<Statement> others) {
+        return new Told(preview, foreseesRefusal, status, message, others);
+    }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +32,16 @@ import org.jspecify.annotations.Nullable;
 public final class Values {
     public static final Values NONE = new Values(new LinkedHashMap<>());
     static final Map<String, String> DEFAULTS = Map.of("ttl", "64", "mtu", "1500");
+    static final String RULES = "/box/rule";
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String RULES = "/box/rule";
     private static final Map<String, String> MANDATORY = Map.of("/box/rule[", "/action", "/box/link[", "/kind");
     private static final String CLOCK = "/box/clock/";
 
     private final SequencedMap<String, String> nodes;
     private final String text;
+    private final Supplier<Values> hashed = Suppliers.memoize(this::withHashes);
+    private final Supplier<Values> effective = Suppliers.memoize(() -> hashed().without(this::isDefault));
 
     private Values(SequencedMap<String, String> nodes) {
         this.nodes = nodes;
@@ -76,8 +80,7 @@ public final class Values {
 
     Values without(Predicate<String> isLeftOut) {
         var next = new LinkedHashMap<>(nodes);
-        next.keySet().removeIf(isLeftOut);
-        return new Values(next);
+        return next.keySet().removeIf(isLeftOut) ? new Values(next) : this;
     }
 
     /** Merges RFC 7951 JSON at a path. A leaf-list gets just the new members. */
@@ -112,20 +115,52 @@ public final class Values {
 
     /** As a device keeps them: a password becomes its hash, and a hash stays. */
     Values hashed() {
+        return hashed.get();
+    }
+
+    private Values withHashes() {
         var next = new LinkedHashMap<>(nodes);
         next.replaceAll(
                 (node, value) -> node.endsWith("/password") && !value.startsWith("$6$") ? "$6$" + value : value);
-        return new Values(next);
+        return next.equals(nodes) ? this : new Values(next);
     }
 
     /** The same, where a default is as good as no value. */
     public Values effective() {
-        return hashed().without(
-                        node -> Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1))));
+        return effective.get();
+    }
+
+    private boolean isDefault(String node) {
+        return Objects.equals(get(node), DEFAULTS.get(node.substring(node.lastIndexOf('/') + 1)));
+    }
+
+    /** The same, with the defaults that are in use. */
+    Values withDefaults() {
+        var next = new LinkedHashMap<>(nodes);
+        next.putIfAbsent("/box/ttl", DEFAULTS.get("ttl"));
+        nodes.keySet().stream()
+                .filter(node -> node.startsWith("/box/port[") && isEntry(node))
+                .forEach(port -> next.putIfAbsent(port + "/mtu", DEFAULTS.get("mtu")));
+        return new Values(next);
     }
 
     /** As RFC 7951 JSON. */
     public String json() {
+        return json("/").orElseThrow();
+    }
+
+    /** The JSON of the node at a path; empty if there is none. */
+    Optional<String> json(String path) {
+        Map<String, ObjectNode> objects = objects();
+        int slash = path.lastIndexOf('/');
+        return Optional.<JsonNode>ofNullable(objects.get(path.equals("/") ? "" : path))
+                .or(() -> Optional.ofNullable(objects.get(path.substring(0, slash)))
+                        .map(parent -> parent.get(path.substring(slash + 1))))
+                .map(JsonNode::toString);
+    }
+
+    /** The containers and entries by their paths. That of the root is empty. */
+    private Map<String, ObjectNode> objects() {
         ObjectNode root = JSON.createObjectNode();
         Map<String, ObjectNode> objects = new HashMap<>(Map.of("", root));
         nodes.forEach((node, value) -> {
@@ -142,7 +177,7 @@ public final class Values {
                 parent.put(node.substring(slash + 1), value);
             }
         });
-        return root.toString();
+        return objects;
     }
 
     private static ObjectNode object(Map<String, ObjectNode> objects, String path) {
@@ -167,6 +202,20 @@ public final class Values {
     /** Whether a node is a list entry or a container with presence. */
     static boolean isEntry(String node) {
         return node.equals("/box/ntp") || (node.endsWith("]") && !node.contains("[.="));
+    }
+
+    static boolean isRule(String node) {
+        return node.startsWith(RULES) && node.endsWith("]");
+    }
+
+    static boolean isMandatory(String node) {
+        return MANDATORY.entrySet().stream()
+                .anyMatch(list -> node.startsWith(list.getKey()) && node.endsWith(list.getValue()));
+    }
+
+    /** Whether two nodes are in different cases of the choice. */
+    static boolean areRivals(String node, String other) {
+        return node.startsWith(CLOCK) && other.startsWith(CLOCK) && !isWithin(node, other);
     }
 
     static Optional<String> entryAround(String node) {
@@ -195,6 +244,16 @@ public final class Values {
         return nodes.containsKey(node);
     }
 
+    /** Whether both have the same text at a node, or both lack it. */
+    boolean agrees(Values other, String node) {
+        return Objects.equals(get(node), other.get(node));
+    }
+
+    /** Whether it has both rules, and the first one earlier. */
+    boolean precedes(String rule, String other) {
+        return has(rule) && rules().indexOf(rule) < rules().indexOf(other);
+    }
+
     Set<String> nodes() {
         return Collections.unmodifiableSet(nodes.keySet());
     }
@@ -202,7 +261,7 @@ public final class Values {
     /** The entries of the ordered list, in their order. */
     List<String> rules() {
         return nodes.keySet().stream()
-                .filter(node -> node.startsWith(RULES) && node.endsWith("]"))
+                .filter(Values::isRule)
                 .toList();
     }
 

@@ -1,0 +1,73 @@
+package dev.trimtab.southbound.check;
+
+import static dev.trimtab.southbound.check.Judge.require;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The rules for the status that a step gets. */
+record AnswerRules(Round round, Promise promise) {
+    /** A rule is moved by writing it again, and is edited and deleted only whole. A service's values are sent with those of others. */
+    private static final Pattern NEEDS_READ =
+            Pattern.compile("(order|values) of .* cannot be changed|only a part of|mandatory leaf");
+
+    void judge() {
+        judgeRefusal();
+        Told told = round.told();
+        require(
+                round.isUnread()
+                        || told.preview()
+                                .lines()
+                                .noneMatch(line -> line.contains("cannot be saved") && !line.contains("/password")),
+                "4 a readable value is not saved",
+                told.preview());
+        if (told.isConfirmed()) {
+            judgeStatus(told.status());
+        }
+    }
+
+    private void judgeRefusal() {
+        Told told = round.told();
+        boolean isRefused = told.status().equals("refused");
+        require(
+                !(told.status().equals(Told.DENIED) || (isRefused && round.fault() != Step.Kind.FALSE_REFUSAL))
+                        || round.has().equals(round.had()),
+                "1 a refused step has written",
+                told.message());
+        if (round.step().kind().compareTo(Step.Kind.IMPORT) < 0
+                && round.fault() != Step.Kind.REFUSAL
+                && round.fault() != Step.Kind.FALSE_REFUSAL
+                && round.before().state().isSettled()) {
+            require(
+                    isRefused == told.foreseesRefusal()
+                            || (round.isUnread() && told.preview().contains("cannot be read")),
+                    "1 the preview is wrong about a refusal",
+                    told.message());
+            require(
+                    !isRefused || !round.isUnread() || NEEDS_READ.matcher(told.message()).find(),
+                    "4 a failed read blocks a change",
+                    told.message());
+        }
+    }
+
+    private void judgeStatus(String status) {
+        Values has = round.has();
+        List<String> broken = promise.brokenBy(has);
+        boolean isAsPromised = broken.isEmpty() && promise.misplacedIn(has).isEmpty();
+        switch (status) {
+            case "applied" -> require(isAsPromised, "5 applied, but the device differs", broken);
+            case "differs" -> require(round.isIgnored(), "5 differs, but the device has taken it", round.told());
+            default -> {
+                // A value that the device has never shown may be one that it hides.
+                List<String> shown = broken.stream()
+                        .filter(node -> has.has(node) || (round.had().has(node) && round.wanted().has(node)))
+                        .toList();
+                require(shown.isEmpty(), "5 not-verified, but the device shows a difference", shown);
+                require(
+                        round.fault() != null || round.reports().anyMatch(one -> one.source() == Statement.Source.RESULT),
+                        "5 not-verified without a reason",
+                        round.told().message());
+            }
+        }
+    }
+}

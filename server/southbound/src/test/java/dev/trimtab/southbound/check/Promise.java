@@ -1,0 +1,218 @@
+package dev.trimtab.southbound.check;
+
+import dev.trimtab.southbound.driver.PreviewLine.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that the user expects at the device once it has taken a step's Set: what it had, with the difference of the configuration,
+ * and with what the previews, the plans and the audit log say.
+ *
+ * <p>A request that is sent at once and alone promises one value for each node. One that had to wait has seen an earlier device, so a
+ * node may then have the value of the difference, or one that a statement has given it.
+ */
+final class Promise {
+    private final Round round;
+    private final Values had;
+    private final Set<String> nodes = new TreeSet<>();
+
+    /** An empty value is the lack of the node. A node that is not here stays as it is. */
+    private final Map<String, Set<Optional<String>>> values = new HashMap<>();
+
+    Promise(Round round) {
+        this.round = round;
+        this.had = round.had();
+        List<Statement> statements = round.statements();
+        List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
+        statements.forEach(one -> nodes.addAll(one.after().values().nodes()));
+        nodes.forEach(this::addDifference);
+        for (Statement statement : statements) {
+            // A result cannot take back what the preview has promised.
+            if (statement.source() != Statement.Source.RESULT || !round.isFresh()) {
+                add(statement);
+            }
+        }
+        nodes.forEach(this::addUnseen);
+        addImplied();
+    }
+
+    /** The nodes at which a device has something else. */
+    List<String> brokenBy(Values device) {
+        return nodes.stream().filter(node -> !allows(node, device.get(node))).toList();
+    }
+
+    boolean allows(String node, @Nullable String value) {
+        return of(node).contains(Optional.ofNullable(value));
+    }
+
+    Set<Optional<String>> of(String node) {
+        return values.getOrDefault(node, Set.of(Optional.ofNullable(had.get(node))));
+    }
+
+    private void put(String node, @Nullable String value, boolean isBinding) {
+        Set<Optional<String>> all = isBinding ? new HashSet<>() : new HashSet<>(of(node));
+        all.add(Optional.ofNullable(value));
+        values.put(node, all);
+    }
+
+    /** An import writes nothing. Changes that cancel each other need not be sent. */
+    private void addDifference(String node) {
+        Request first = null;
+        for (Request one : round.waiting()) {
+            if (one.changes(node) && one.isImport()) {
+                put(node, had.get(node), one.undone() == 0);
+            } else if (one.changes(node)) {
+                first = first == null ? one : first;
+                put(node, one.after().effective().get(node), true);
+                if (first.before().agrees(one.after(), node)) {
+                    put(node, had.get(node), false);
+                }
+            }
+        }
+    }
+
+    /** The audit log compares with what was sent before, so a waiting change wins over it. */
+    private void add(Statement statement) {
+        Statement.Content after = statement.after();
+        for (String node : nodes) {
+            if (!statement.covers(node)) {
+                continue;
+            }
+            boolean isBinding = statement.source() == Statement.Source.AUDIT ? !round.changes(node) : round.isFresh();
+            switch (after.kind()) {
+                case VALUE, NOTHING -> put(node, after.values().get(node), isBinding);
+                case UNCHANGED -> put(node, had.get(node), isBinding);
+                case ENTRY -> {
+                    if (node.equals(statement.place())) {
+                        put(node, "", isBinding);
+                    }
+                }
+                case REST -> {
+                    if (node.equals(statement.place()) || Values.isMandatory(node) || !isConfigured(node)) {
+                        put(node, had.get(node), isBinding);
+                    }
+                }
+                case UNSAID, ORDER, OTHER -> {}
+            }
+        }
+    }
+
+    private boolean isConfigured(String node) {
+        return round.waiting().stream().anyMatch(one -> one.before().has(node));
+    }
+
+    /** What may be written without a statement, since the server could not see the device, or has got no answer. */
+    private void addUnseen(String node) {
+        String wanted = round.wanted().get(node);
+        boolean isBlind = round.isUnread() || (round.fault() == Step.Kind.LOST_ANSWER && !round.isFresh());
+        // A correction is logged with what it has found, once the device has confirmed it.
+        if ((round.corrects() && isBlind) || round.isUnshown(node)) {
+            put(node, wanted, false);
+        }
+        // A leaf-list is written as a whole.
+        if (node.contains("[.=") && !(round.isFresh() && !round.isUnread()) && isListChanged(node)) {
+            put(node, wanted, false);
+        }
+        for (Request one : round.waiting()) {
+            if (one.undone() == Request.SERVICE && one.changes(node) && outlastsService(node, one)) {
+                put(node, had.get(node), false);
+            }
+            if (one.undone() != 0 && one.sight() == Request.Sight.NONE) {
+                round.undoneBy(one)
+                        .ifPresentOrElse(
+                                undone -> put(node, undone.before().get(node), false),
+                                () -> put(node, round.has().get(node), false));
+            }
+        }
+    }
+
+    /** The preview of an instance's deletion does not list what stays: the device's earlier values, and entries that others use. */
+    private boolean outlastsService(String node, Request deletion) {
+        String entry = Values.isMandatory(node) ? Values.entryAround(node).orElseThrow() : node;
+        return round.undoneBy(deletion).map(undone -> undone.before().agrees(had, node)).orElse(true)
+                || (Values.isEntry(entry)
+                        && (round.isUnread()
+                                || had.nodes().stream()
+                                        .anyMatch(inner -> Values.isWithin(inner, entry) && !deletion.before().has(inner))));
+    }
+
+    private boolean isListChanged(String member) {
+        String list = member.substring(0, member.indexOf("[.=") + 1);
+        return nodes.stream().anyMatch(other -> other.startsWith(list) && round.changes(other));
+    }
+
+    /** What YANG implies: a value comes with its entry, and takes the place of the other case of its choice. */
+    private void addImplied() {
+        Values has = round.has();
+        for (String node : has.nodes()) {
+            if (values.containsKey(node) && allows(node, has.get(node))) {
+                Values.entryAround(node).ifPresent(entry -> put(entry, "", true));
+                nodes.stream()
+                        .filter(other -> Values.areRivals(node, other))
+                        .forEach(other -> put(other, null, true));
+            }
+        }
+    }
+
+    /** The pairs of rules that a device has in another order. */
+    List<String> misplacedIn(Values device) {
+        List<String> rules = device.rules();
+        List<String> misplaced = new ArrayList<>();
+        for (int i = 0; i < rules.size(); i++) {
+            for (String later : rules.subList(i + 1, rules.size())) {
+                if (!mayPrecede(rules.get(i), later)) {
+                    misplaced.add(rules.get(i) + " before " + later);
+                }
+            }
+        }
+        return misplaced;
+    }
+
+    private boolean keepsOrder() {
+        return round.statements().stream()
+                .anyMatch(one -> one.place().equals(Values.RULES) && one.after().kind() == Kind.UNCHANGED);
+    }
+
+    private boolean mayPrecede(String rule, String other) {
+        List<Values> said = round.statements().stream()
+                .filter(one -> one.after().kind() == Kind.ORDER)
+                .map(one -> one.after().values())
+                .filter(order -> order.has(rule) && order.has(other))
+                .toList();
+        if (!said.isEmpty() && round.isFresh()) {
+            return said.getLast().precedes(rule, other);
+        }
+        if (said.stream().anyMatch(order -> order.precedes(rule, other))) {
+            return true;
+        }
+        if (had.has(rule) && had.has(other) && keepsOrder()) {
+            return had.precedes(rule, other) || !round.isFresh();
+        }
+        Values wanted = round.wanted();
+        boolean isReordered = round.waiting().stream()
+                .anyMatch(one -> !one.isImport()
+                        && (!one.before().hasOrderOf(one.after())
+                                || !one.before().rules().containsAll(one.after().rules())));
+        if (!wanted.has(rule) || !wanted.has(other)) { // the configuration gives a colleague's rule no place
+            return !had.precedes(other, rule) || isReordered || round.corrects();
+        }
+        if (!had.has(rule) || !had.has(other)) {
+            return wanted.precedes(rule, other) || !had.hasOrderOf(wanted) || round.isUnread();
+        }
+        boolean isMoved = round.waiting().stream()
+                .anyMatch(one -> !one.isImport()
+                        && one.before().precedes(other, rule) != one.after().precedes(other, rule));
+        if (round.isFresh() && !round.isUnread()) {
+            return (isMoved ? wanted : had).precedes(rule, other);
+        }
+        return had.precedes(rule, other)
+                || (wanted.precedes(rule, other) && (isReordered || (round.corrects() && round.fault() != null)));
+    }
+}

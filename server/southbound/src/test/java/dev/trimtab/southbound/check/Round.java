@@ -1,0 +1,90 @@
+package dev.trimtab.southbound.check;
+
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of the server as the judge sees it, with all the requests that it may have sent.
+ *
+ * @param waiting the requests, the oldest first. One that this step has made is the last
+ * @param effects by the numbers of the transactions
+ * @param unshown the places at which a result has said that the device does not show what it was sent
+ */
+record Round(
+        Setting setting,
+        Step step,
+        Step.@Nullable Kind fault,
+        Judge.Scene before,
+        Told told,
+        Judge.Scene after,
+        List<Request> waiting,
+        Map<Integer, Effect> effects,
+ Set<String> unshown) {
+    /** The device before the step. */
+    Values had() {
+        return before.device().effective();
+    }
+
+    /** The device after the step. */
+    Values has() {
+        return after.device().effective();
+    }
+
+    Values wanted() {
+        return after.configuration().effective();
+    }
+
+    boolean isUnread() {
+        return fault == Step.Kind.FAILED_READ;
+    }
+
+    /** Whether the device acknowledges a Set of which it leaves something out. */
+    boolean isIgnored() {
+        return fault == Step.Kind.IGNORED_SET || fault == Step.Kind.IGNORED_UPDATES;
+    }
+
+    /** Whether the configuration may be written as a whole. */
+    boolean corrects() {
+        return setting.policy() == Policy.CORRECT || waiting.stream().anyMatch(one -> one.number() == 0);
+    }
+
+    boolean hasNewTransaction() {
+        return after.transactions() > before.transactions();
+    }
+
+    /** Whether the only request was made in this step, so that its preview has seen the device as it is. */
+    boolean isFresh() {
+        return waiting.size() == 1
+                && (hasNewTransaction() || step.kind().isCorrection())
+                && waiting.getFirst().sight() != Request.Sight.NONE;
+    }
+
+    /** Whether a waiting transaction that is no import changes a node. */
+    boolean changes(String node) {
+        return waiting.stream().anyMatch(one -> !one.isImport() && one.changes(node));
+    }
+
+    /** What the previews and plans of the waiting requests have said, and then what this step's results and audit log say. */
+    List<Statement> statements() {
+        return Stream.concat(waiting.stream().flatMap(one -> one.statements().stream()), reports())
+                .toList();
+    }
+
+    /** What this step's results and audit log say. */
+    Stream<Statement> reports() {
+        return told.statements().stream().filter(one -> !one.isOfPreview() && one.source() != Statement.Source.PLAN);
+    }
+
+    boolean isUnshown(String node) {
+        return unshown.stream().anyMatch(place -> Values.isWithin(node, place));
+    }
+
+    Optional<Effect> undoneBy(Request undo) {
+        return Optional.ofNullable(effects.get(undo.undone()));
+    }
+}

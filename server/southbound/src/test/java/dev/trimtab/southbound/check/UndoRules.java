@@ -1,0 +1,73 @@
+package dev.trimtab.southbound.check;
+
+import static dev.trimtab.southbound.check.Judge.require;
+
+import dev.trimtab.southbound.driver.PreviewLine.Kind;
+
+/** The rules for an undo: the device is as it was before the undone change, wherever nobody has touched it since. */
+record UndoRules(Round round, Effect undone) {
+    void judge() {
+        Values had = round.had();
+        Values has = round.has();
+        for (String node : undone.before().nodes()) {
+            Values.entryAround(node)
+                    .filter(entry -> has.has(entry) && !had.has(entry) && !round.wanted().has(entry))
+                    .filter(_ -> !round.isUnread())
+                    .ifPresent(_ -> require(has.has(node), "2 a part of an entry returns", node));
+        }
+        undone.before().differences(undone.after()).stream()
+                .filter(node -> had.agrees(undone.after(), node) && isSurrounded(node) && !isWarnedOf(node))
+                .forEach(this::judgeNode);
+        require(
+                !undone.wasRead()
+                        || isUnverified()
+                        || !had.rules().equals(undone.after().rules())
+                        || has.hasOrderOf(undone.before()),
+                "3 an undo does not restore the order",
+                has.rules());
+    }
+
+    private void judgeNode(String node) {
+        boolean isOfService = round.step().kind() == Step.Kind.SERVICE;
+        // A service saves only the values that it means to overwrite.
+        if (isUnverified() || (isOfService && (round.wanted().has(node) || (undone.isPartial() && !round.changes(node))))) {
+            return;
+        }
+        if (undone.wasRead()) {
+            require(round.has().agrees(undone.before(), node), "3 an undo does not restore", node);
+        } else {
+            require(
+                    isOfService
+                            || round.has().has(node)
+                            || !round.had().has(node)
+                            || !undone.before().has(node),
+                    "3 an undo deletes what was not read",
+                    node);
+        }
+    }
+
+    /** An undo that cannot read may miss something, unless it claims to be applied. */
+    private boolean isUnverified() {
+        return round.isUnread() && !round.told().status().equals("applied");
+    }
+
+    /** Whether the user is told that the node, or the other case of its choice, gets something else. The promise checks what it gets. */
+    private boolean isWarnedOf(String node) {
+        return round.statements().stream()
+                .filter(one -> one.covers(node) || Values.areRivals(node, one.place()))
+                .anyMatch(one -> switch (one.source()) {
+                    case WARNING -> one.after().kind() != Kind.UNSAID;
+                    case AUDIT, DIFFERENCE -> true;
+                    case PREVIEW, PLAN, RESULT, UNSHOWN -> false;
+                });
+    }
+
+    /** Whether the entry or the choice around a node is as the change left it. */
+    private boolean isSurrounded(String node) {
+        String around = Values.isEntry(node)
+                ? node
+                : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
+        return around.equals("/box")
+                || round.had().differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
+    }
+}

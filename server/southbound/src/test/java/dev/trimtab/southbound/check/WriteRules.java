@@ -1,0 +1,93 @@
+package dev.trimtab.southbound.check;
+
+import static dev.trimtab.southbound.check.Judge.require;
+
+import dev.trimtab.southbound.driver.PreviewLine.Kind;
+import java.util.List;
+
+/** The rules for what a step does to the device. */
+record WriteRules(Round round, Promise promise) {
+    void judge() {
+        judgePreview();
+        if (round.isIgnored()) {
+            return; // the device is at fault, and the result has to say so
+        }
+        Values had = round.had();
+        Values has = round.has();
+        for (String node : had.differences(has)) {
+            require(promise.allows(node, has.get(node)), "1 a write that no preview showed", node);
+            judgeParts(node);
+            judgeNaming(node);
+        }
+        boolean isSent = round.told().isConfirmed() || !has.equals(had);
+        if (isSent) {
+            List<String> missing = promise.brokenBy(has);
+            require(missing.isEmpty(), "1 the device does not get what the preview showed", missing);
+            List<String> misplaced = promise.misplacedIn(has);
+            require(misplaced.isEmpty(), "1 an order that no preview showed", misplaced);
+        }
+    }
+
+    /** What this step's statements say about the device before it must be true. */
+    private void judgePreview() {
+        Values had = round.had();
+        for (Statement statement : round.told().statements()) {
+            if (statement.isOfPreview() && !round.isFresh()) {
+                continue; // it may describe the device as the waiting changes leave it
+            }
+            Statement.Content before = statement.before();
+            require(
+                    before.kind() == Kind.ORDER
+                            ? had.hasOrderOf(before.values())
+                            : !before.hasValues()
+                                    || had.differences(before.values()).stream()
+                                            .filter(statement::covers)
+                                            .allMatch(statement::leavesOut),
+                    "1 a statement is wrong about the device",
+                    statement);
+        }
+    }
+
+    private void judgeParts(String node) {
+        Values has = round.has();
+        Values wanted = round.wanted();
+        boolean mayBePart = round.isUnread() && !round.corrects();
+        if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(mayBePart && !Values.isRule(node))) {
+            wanted.nodes().stream()
+                    .filter(inner -> Values.isWithin(inner, node))
+                    .forEach(inner ->
+                            require(has.has(inner) || isSaid(inner, Kind.NOTHING), "2 a part of an entry is created", inner));
+        }
+        String rule = Values.entryAround(node).filter(Values::isRule).orElse("");
+        require(
+                !has.has(rule)
+                        || wanted.has(rule)
+                        || has.has(node)
+                        || isSaid(rule, Kind.ENTRY)
+                        || !round.changes(rule + "/action"),
+                "2 a part of a rule stays",
+                node);
+    }
+
+    private boolean isSaid(String place, Kind after) {
+        return round.statements().stream()
+                .anyMatch(one -> one.place().equals(place) && one.after().kind() == after);
+    }
+
+    /** A read that fails cannot name anything. The result of a retry names what it overwrites, and one without an answer has no result. */
+    private void judgeNaming(String node) {
+        Values had = round.had();
+        boolean isUntold = round.isUnread()
+                || (round.fault() == Step.Kind.LOST_ANSWER && (!round.isFresh() || round.corrects()));
+        boolean isOurs = round.waiting().stream()
+                .anyMatch(one -> one.number() != 0 && (had.agrees(one.before(), node) || had.agrees(one.after(), node)));
+        require(
+                !had.has(node)
+                        || Values.isEntry(node)
+                        || isOurs
+                        || isUntold
+                        || round.statements().stream().anyMatch(one -> one.names(node, had)),
+                "4 a colleague's value goes unnamed",
+                node);
+    }
+}
