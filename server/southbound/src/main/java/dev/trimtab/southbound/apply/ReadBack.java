@@ -66,7 +66,10 @@ public final class ReadBack {
         this.memory = state.memory();
     }
 
-    /** Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. */
+    /**
+     * Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. A whole
+     * configuration that deletes something gets the answer that its plan has read.
+     */
     public Before before(Plan plan) {
         TargetSnapshot intended = plan.to();
         List<Path> places = plan.from().isEmpty()
@@ -77,13 +80,17 @@ public final class ReadBack {
                         .distinct()
                         .toList();
 
+        if (!plan.isWhole()) {
+            return new Before(
+                    places, places.isEmpty() ? Optional.empty() : read(() -> plan.reads().beforeWriting(places, intended)));
+        }
         return new Before(
                 places,
-                places.isEmpty()
+                places.isEmpty() && plan.change().removals().findAny().isEmpty()
                         ? Optional.empty()
-                        : read(() -> plan.isWhole()
-                                ? plan.reads().all(ours(intended, plan), intended)
-                                : plan.reads().beforeWriting(places, intended)));
+                        : read(() -> state.policy().isExclusive()
+                                ? plan.reads().whole(intended)
+                                : plan.reads().all(ours(intended, plan), intended)));
     }
 
     /** OpenConfig's devices take {@code password}, and show {@code password-hashed} beside it. */
@@ -208,7 +215,7 @@ public final class ReadBack {
                 differing.add(path);
             } else if (isHash(intended, plan, edit)) {
                 facts.add(Fact.of(Kind.HASHED, path, edit.before()));
-            } else if (edit.before() == null && !present.isUnfit(path)) {
+            } else if (edit.before() == null && !present.isUnfit(path) && mayBeHidden(path, plan, before, device)) {
                 facts.add(Fact.of(Kind.HIDDEN, path, null));
                 unknown.add(path);
             } else if (!state.isEnvironment(edit)) {
@@ -216,6 +223,14 @@ public final class ReadBack {
             }
         }
         return Optional.of(new Reading(new Evidence(differing, unknown, kept), facts));
+    }
+
+    /** A device does not hide a node that it showed before the write, or one in whose place it shows another case. */
+    private static boolean mayBeHidden(Path node, Plan plan, Before before, DeviceReads device) {
+        Instance at = PathResolver.logged(plan.to().model(), node);
+        return !plan.reads().hasShown(at)
+                && before.present().filter(earlier -> earlier.configures(at, device.areExact())).isEmpty()
+                && !device.showsOtherCase(at, plan.to(), List.of());
     }
 
     private HashedLeaves hashed() {
@@ -285,7 +300,10 @@ public final class ReadBack {
 
     /** The deleted entries that the device still has, and the deleted leaves that still have our value. */
     private Stream<Path> kept(Plan plan, PresentTree present, Comparison comparison) {
-        return plan.removed().stream()
+        // At an exclusive device, a replacement deletes too.
+        Stream<Path> replaced = plan.services() != null
+                ? Stream.empty() : plan.restoration().route().removed().stream();
+        return Stream.concat(plan.removed().stream(), replaced).distinct()
                 .filter(path -> plan.from().stream()
                         .anyMatch(old -> Nodes.at(old, path).stream()
                                 .anyMatch(node -> Nodes.isEntity(node.instance())

@@ -94,7 +94,7 @@ public final class DevicePreview {
                 after,
                 new Backlog.Waiting(List.of(step), after, false, false, null),
                 waiting.isEmpty(),
-                Known.confirmed(base),
+                state().sent().unconfirmed().isEmpty() ? Known.confirmed(base) : Known.confirmed(base).failed(),
                 present.time());
         Plan plan;
         try {
@@ -127,7 +127,7 @@ public final class DevicePreview {
         }
         add(
                 PriorState.returning(state().records().prior(), change, present).stream()
-                        .filter(saved -> !planner.cannotReturn(saved.instance().path(), present))
+                        .filter(saved -> !planner.cannotReturn(saved, present))
                         .map(saved -> returns(
                                 saved.instance().path(),
                                 JsonWriter.text(saved.instance().schema(), saved.node()))),
@@ -414,7 +414,7 @@ public final class DevicePreview {
             case ENTRY -> tell('=', path, UNSAID, Content.of(PreviewLine.Kind.ENTRY), " stays on the device");
             case VALUE ->
                 Nodes.json(present, path).equals(Optional.of(node.text()))
-                        ? tell('=', path, UNSAID, value(node.text()), " stays on the device")
+                        ? tell('=', path, UNSAID, plan.writes(path) ? value(node.text()) : UNCHANGED, " stays on the device")
                         : returns(path, node.text());
         };
     }

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -39,7 +42,7 @@ public record ChangePlanner(DeliveryState state, long term) {
             boolean writesOldValues,
             List<Path> unwanted,
             List<LoggedChange> changes,
-            Predicate<Path> cannotReturn) {
+            Predicate<Match> cannotReturn) {
         public Options(boolean isCorrection) {
             this(isCorrection, Map.of(), true, List.of(), List.of(), _ -> false);
         }
@@ -78,10 +81,11 @@ public record ChangePlanner(DeliveryState state, long term) {
                     .restored()
                     .forEach(node -> leftBehind.put(node.instance().path(), LeftBehind.UNRESTORED));
         }
+        List<Node> ofOthers = diff.ofOthers();
         return new Plan(
                 diff.change(term),
-                restoration.keeping(diff.keptDrift()),
-                diff.places(),
+                restoration.keeping(diff.keptDrift()).between(List.of(), ofOthers, List.of(), List.of()),
+                ChangedPaths.outermost(Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path)).toList()),
                 diff.removed(),
                 leftBehind,
                 List.of(),

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.engine.schema.Match;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
@@ -97,13 +98,13 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                 || requireNonNull(found).returned().contains(path))
                         .toList(),
                 changes,
-                node -> entries.keepsAway(node, goal.to(), Route.allSent(state)));
+                new ReturningNodes(state, reads, goal.to())::givesWay);
         Plan plan = write(
                 isMigration && !goal.waiting().whole() ? restoration.asDifference() : restoration,
                 claims,
                 options,
                 mayReplace);
-        Set<Path> gone = entries.in(plan, goal.to());
+        Set<Path> gone = entries.in(plan, goal.to(), changes);
         if (!gone.isEmpty()) {
             Restoration whole = restoration.lacking(gone, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
@@ -223,9 +224,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                                 present.tree().readNode(at.id()).orElse(null)))));
     }
 
-    /** Whether a value that a service has overwritten stays away, since somebody has deleted its entry or chosen another case. */
-    public boolean cannotReturn(Path node, TargetSnapshot intended) {
-        return new GoneEntries(state, reads).keepsAway(node, intended, Route.allSent(state));
+    /** Whether a value that a service has overwritten stays away, since its entry is gone or something else has taken its place. */
+    public boolean cannotReturn(Match saved, TargetSnapshot intended) {
+        return new ReturningNodes(state, reads, intended).givesWay(saved);
     }
 
     /** The Sets that a plan is sent as. */

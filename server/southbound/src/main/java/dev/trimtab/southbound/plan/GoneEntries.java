@@ -13,6 +13,7 @@ import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.state.StateReport;
@@ -47,9 +48,9 @@ final class GoneEntries {
     /**
      * The outermost of them. Where drift is corrected, a small configured entry that cannot be read counts as gone.
      *
-     * @throws BackendRefusedException if the policy does not allow to write one of them again
+     * @throws BackendRefusedException if the policy does not allow to write one of them again, or an entry of an ordered list may be one
      */
-    Set<Path> in(Plan plan, TargetSnapshot configuration) throws BackendRefusedException {
+    Set<Path> in(Plan plan, TargetSnapshot configuration, List<LoggedChange> changes) throws BackendRefusedException {
         if (plan.restoration().route().isWhole()
                 || state.policy().writesUnread()
                 || !Route.haveModel(plan.from(), plan.to())) {
@@ -75,6 +76,9 @@ final class GoneEntries {
                 && reads.optional(() -> reads.beforeWriting(List.of(), unseen, to))
                         .filter(reads::isUnderstood)
                         .isEmpty();
+        if (!mayRewrite) {
+            requireReadRules(written, plan, changes);
+        }
         List<Path> gone = ChangedPaths.outermost(
                 isUnread
                         ? unseen.stream()
@@ -98,6 +102,33 @@ final class GoneEntries {
         return Set.copyOf(gone);
     }
 
+    /** A part of a rule may match everything, so an edit in one waits for a read. An automatic undo does not, since it may end an outage. */
+    private void requireReadRules(List<Path> written, Plan plan, List<LoggedChange> changes) throws BackendRefusedException {
+        List<Path> rules = written.stream()
+                .flatMap(node -> sent(node, plan.from()))
+                .filter(entry -> UserOrder.isEntry(entry) && !reads.hasShown(entry))
+                .map(Instance::path)
+                .distinct()
+                .toList();
+        if (!rules.isEmpty()
+                && reads.optional(() -> reads.beforeWriting(List.of(), rules, plan.to())).isEmpty()
+                && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
+            throw new BackendRefusedException("nothing is sent, since the device cannot be read, and would get only a part of "
+                    + StateReport.listed(rules)
+                    + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
+        }
+    }
+
+    /** Such an undo is that of a rollout, of a confirmed commit, or of a change that the device has not taken. */
+    private boolean isAutomaticUndo(LoggedChange change, List<LoggedChange> waiting) {
+        return change.lineage().keepsDrift()
+                || (change.lineage().isUndo()
+                        && state.history().undoneBy(change)
+                                .filter(undone -> undone.lineage().isTimed()
+                                        || waiting.stream().anyMatch(one -> one.revision().equals(undone.revision())))
+                                .isPresent());
+    }
+
     /** What it overwrites to write some entries again: their absence, and the order of their lists at the device. */
     List<Node> overwrittenBy(Set<Path> entries, TargetSnapshot configuration) throws BackendUnavailableException {
         List<Node> nodes = new ArrayList<>();
@@ -114,12 +145,28 @@ final class GoneEntries {
         return nodes;
     }
 
-    /** Whether a saved value stays away, since somebody has deleted its entry or chosen another case. */
-    boolean keepsAway(Path node, TargetSnapshot intended, List<TargetSnapshot> all) {
-        List<TargetSnapshot> sent =
-                all.stream().filter(one -> one.model().equals(intended.model())).toList();
-        return sent.stream().anyMatch(one -> around(node, List.of(one)).isPresent())
-                || reads.showsOtherCase(PathResolver.logged(intended.model(), node), intended, sent);
+    /**
+     * The entries that the ordered lists of an undo have lost, if the device has not taken the undone change as it was sent. Entries are
+     * moved by deleting them and writing them again, so a device that leaves out a write loses them.
+     */
+    List<Path> lostBy(LoggedChange undo, TargetSnapshot intended) {
+        List<Node> saved = state.history().overwritten(undo.lineage().undone()).orElse(null);
+        if (saved == null || !state.policy().readsBack() || !undo.change().model().equals(intended.model().id())) {
+            return List.of();
+        }
+        List<Path> lost = undo.edits().stream()
+                .flatMap(edit -> Nodes.instance(intended.model(), edit.path()).stream())
+                .filter(at -> UserOrder.isList(at) || UserOrder.isEntry(at))
+                .map(at -> Nodes.list(at.path()))
+                .distinct()
+                .map(list -> saved.stream()
+                        .filter(node -> node.kind() == Kind.ORDER && node.path().equals(list))
+                        .findFirst()
+                        .orElseGet(() -> ChangedNodes.order(intended, list, list)))
+                .flatMap(order -> order.text().lines().map(Path::parse))
+                .filter(entry -> !entry.hasWildcard() && isGone(PathResolver.logged(intended.model(), entry), intended))
+                .toList();
+        return !lost.isEmpty() && state.history().undoesDifference(undo) ? lost : List.of();
     }
 
     /** Whether a node is such an entry, or is in one. */

@@ -42,10 +42,7 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
     private boolean wasShown(LoggedChange undo) {
         return state.policy().readsBack()
                 && state.history()
-                        .before(undo.transaction())
-                        .filter(earlier ->
-                                earlier.revision().equals(undo.lineage().undone()))
-                        .findFirst()
+                        .undoneBy(undo)
                         .filter(undone -> state.history().wasApplied(undone.transaction()))
                         .isPresent();
     }

@@ -119,7 +119,9 @@ public final class MergedLists {
                         .findFirst()
                         .flatMap(node -> values(node, at))
                         .orElse(after);
-                next.put(path, merged(at, present, before, after, earlier));
+                // A device that has taken only the delete of the undone change gets its earlier values back.
+                boolean isLost = present.isEmpty() && change.lineage().isUndo() && state.history().undoesDifference(change);
+                next.put(path, isLost ? earlier : merged(at, present, before, after, earlier));
             } else if (isRendered.test(path)) {
                 next.put(path, merged(at, present, before, after, withPrior(at, after, before)));
             } else {

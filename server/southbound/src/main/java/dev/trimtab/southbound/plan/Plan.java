@@ -67,6 +67,18 @@ public record Plan(
                 || (services != null && !services.restored().isEmpty());
     }
 
+    /** Whether one of its operations is at a node, above it or in it. */
+    public boolean writes(Path node) {
+        return Stream.concat(change.removals(), change.updates().stream().map(BackendChange.Update::path))
+                .anyMatch(path -> Nodes.overlap(path, node));
+    }
+
+    /** A value of others stays where both ends of the route have the same, and where ours is not deleted after all. */
+    private boolean reaches(Node value, boolean isGone) {
+        return !value.path().equals(value.cause())
+                || (isGone ? change.removals().anyMatch(path -> Nodes.overlap(path, value.path())) : writes(value.path()));
+    }
+
     private boolean creates(Path entry) {
         return isWhole()
                 || (places.contains(Nodes.list(entry)) && !Nodes.list(entry).equals(entry))
@@ -88,9 +100,6 @@ public record Plan(
                 .collect(Collectors.toSet());
         Set<String> sent = LeafListValues.sent(at, from());
         Set<String> next = LeafListValues.sent(at, List.of(to()));
-        if (next.isEmpty()) {
-            return change.updates().stream().anyMatch(rest -> rest.path().equals(node.path()));
-        }
         return next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
     }
 
@@ -125,7 +134,8 @@ public record Plan(
                 .filter(node -> {
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {
-                        case VALUE -> !next.equals(Optional.of(node.text())) && !keepsValuesOfOthers(node);
+                        case VALUE -> !next.equals(Optional.of(node.text())) && !keepsValuesOfOthers(node)
+                                && reaches(node, next.isEmpty());
                         case ABSENT ->
                             Nodes.at(to(), node.path()).stream()
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));

@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Goes through the changes that a device has yet to get, and finds what their imports and undos mean for it. An import, and its undo, move
@@ -65,6 +64,9 @@ public final class Replay {
     private final Map<Revision, Saving> savings = new LinkedHashMap<>();
 
     private final MergedLists merged;
+
+    /** The configured entries that an undone change has cost the device. */
+    private final Set<Path> lost = new HashSet<>();
 
     /**
      * What a change overwrites.
@@ -122,12 +124,8 @@ public final class Replay {
                         .filter(node -> node.kind() == Kind.ABSENT)
                         .<Edit>map(node -> new Edit.Delete(node.path(), ""))
                         .toList());
-        var gone = new GoneEntries(state, reads);
-        restores.values().removeIf(node -> returning().givesWay(node, afterwards, gone));
-    }
-
-    private ReturningNodes returning() {
-        return new ReturningNodes(state, reads, intended, from);
+        var returning = new ReturningNodes(state, reads, intended);
+        restores.values().removeIf(node -> returning.givesWay(node, afterwards, from));
     }
 
     /** An import sends nothing. Under the policy adopt, its undo sends the restored values; otherwise the drift would be adopted again. */
@@ -190,7 +188,11 @@ public final class Replay {
         if (!isUndo && !restores.isEmpty()) {
             cover(nodes(change));
         }
-        from.replaceAll(one -> precedes(one, change) ? Nodes.written(one, settled) : one);
+        // Values that are imported into a leaf-list do not settle a waiting change of that list.
+        from.replaceAll(one -> Nodes.written(one, settled.stream()
+                .filter(edit -> precedes(one, change)
+                        && (isUndo || !change.lineage().merged().contains(edit.path()) || isAsBefore(edit, one)))
+                .toList()));
         if (change.change().model().equals(intended.model().id())) {
             unwritten.addAll(settled);
         }
@@ -203,9 +205,7 @@ public final class Replay {
     /** An undo also deletes what gives way to the values that return, such as another case of their choice. */
     private boolean wasImported(Edit edit, LoggedChange undo) {
         return state.history()
-                .before(undo.transaction())
-                .filter(earlier -> earlier.revision().equals(undo.lineage().undone()))
-                .limit(1)
+                .undoneBy(undo).stream()
                 .allMatch(undone -> !undone.lineage().isUndo() || edit instanceof Edit.Put);
     }
 
@@ -214,14 +214,15 @@ public final class Replay {
         if (!change.change().model().equals(intended.model().id())) {
             return true;
         }
-        Instance at = PathResolver.logged(intended.model(), edit.path());
-        String json = edit.before();
-        NormalizedNode before = json == null ? null : TreeEdits.decode(intended.model(), at, json);
         return restores.keySet().stream().noneMatch(node -> Nodes.overlap(node, edit.path()))
-                && from.stream()
-                        .filter(one -> precedes(one, change))
-                        .allMatch(one ->
-                                UserOrder.isSame(before, one.read(at.id()).orElse(null)));
+                && from.stream().filter(one -> precedes(one, change)).allMatch(one -> isAsBefore(edit, one));
+    }
+
+    private static boolean isAsBefore(Edit edit, TargetSnapshot sent) {
+        Instance at = PathResolver.logged(sent.model(), edit.path());
+        String json = edit.before();
+        return UserOrder.isSame(
+                json == null ? null : TreeEdits.decode(sent.model(), at, json), sent.read(at.id()).orElse(null));
     }
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
@@ -412,6 +413,13 @@ public final class Replay {
     private void undo(LoggedChange undo, ChangedNodes changed) {
         if (!undo.lineage().undone().equals(Revision.NONE)) {
             restore(saved(undo.lineage().undone()), changed, changed::contains);
+            for (Path entry : new GoneEntries(state, reads).lostBy(undo, intended)) {
+                if (!Nodes.at(intended, entry).isEmpty()) {
+                    lost.add(entry);
+                } else if (!changed.contains(entry)) {
+                    leaveAlone(entry);
+                }
+            }
             return;
         }
         Set<Path> open = new HashSet<>();
@@ -485,7 +493,7 @@ public final class Replay {
             throws BackendRefusedException {
         List<Node> wanted = restores.values().stream()
                 .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
-                .map(node -> returning().withClaimedValues(node, claims))
+                .map(node -> new ReturningNodes(state, reads, intended).withClaimedValues(node, claims))
                 .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN))
                 .toList();
         boolean isMoved = !wanted.isEmpty()
@@ -498,6 +506,9 @@ public final class Replay {
                         unwritten,
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
+        if (!lost.isEmpty() && !result.route().isWhole()) {
+            result = result.lacking(lost, intended, lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
+        }
         return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
     }
 }

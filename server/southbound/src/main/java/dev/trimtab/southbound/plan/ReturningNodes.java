@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.tree.Edit;
+import org.jspecify.annotations.Nullable;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -22,40 +25,70 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/**
- * Fits the saved nodes that an undo restores to what has happened since they were saved.
- *
- * @param from the configurations of which the device may have something
- */
-record ReturningNodes(DeliveryState state, DeviceReads reads, TargetSnapshot intended, List<TargetSnapshot> from) {
-    /** Whether a node does not return, since its entry is gone, or another case of its choice or another value has taken its place. */
-    boolean givesWay(Node node, TargetSnapshot afterwards, GoneEntries gone) {
+/** Fits the saved nodes that return to what has happened since they were saved. People's undos and services share these guards. */
+final class ReturningNodes {
+    private final DeliveryState state;
+    private final DeviceReads reads;
+    private final TargetSnapshot intended;
+    private final GoneEntries gone;
+
+    ReturningNodes(DeliveryState state, DeviceReads reads, TargetSnapshot intended) {
+        this.state = state;
+        this.reads = reads;
+        this.intended = intended;
+        this.gone = new GoneEntries(state, reads);
+    }
+
+    /**
+     * Whether a node of an undo does not return, since its entry is gone, or something else has taken its place.
+     *
+     * @param from the configurations of which the device may have something
+     */
+    boolean givesWay(Node node, TargetSnapshot afterwards, List<TargetSnapshot> from) {
         Instance at = PathResolver.logged(intended.model(), node.path());
         List<TargetSnapshot> sent = Stream.concat(from.stream(), state.sent().unconfirmed().stream())
                 .toList();
+        boolean isDisplaced = node.kind() == Kind.VALUE && !node.path().equals(node.cause());
         return node.kind() != Kind.ABSENT
                 && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other -> afterwards.read(other.id()).isPresent())
-                        || reads.showsOtherCase(at, intended, sent)
                         || (Route.haveModel(from, intended) && gone.contains(at, from))
-                        || isSetAgain(node, at, sent));
+                        || isTaken(at, isDisplaced ? node.text() : null, sent));
     }
 
-    /** Whether somebody has given a new value to a node that the undone change had displaced. */
-    private boolean isSetAgain(Node displaced, Instance at, List<TargetSnapshot> sent) {
-        return displaced.kind() == Kind.VALUE
-                && !displaced.path().equals(displaced.cause())
-                && reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
-                        .map(present -> Nodes.with(intended, present.tree()))
-                        .filter(shown -> shown.read(at.id())
-                                        .filter(value -> !Nodes.isDefault(at.schema(), value))
-                                        .isPresent()
-                                && !Nodes.json(shown, at.path()).equals(Optional.of(displaced.text()))
-                                && sent.stream()
-                                        .noneMatch(one -> one.model().equals(intended.model())
-                                                && ChangedNodes.agree(one, shown, at)))
-                        .isPresent();
+    /** The same for a node that a service has overwritten. */
+    boolean givesWay(Match saved) {
+        Instance at = saved.instance();
+        List<TargetSnapshot> sent = Route.allSent(state).stream()
+                .filter(one -> one.model().equals(intended.model()))
+                .toList();
+        boolean isDisplaced = !at.isEntry() && sent.stream().allMatch(one -> one.read(at.id()).isEmpty());
+        return sent.stream().anyMatch(one -> gone.around(at.path(), List.of(one)).isPresent())
+                || isTaken(at, isDisplaced ? JsonWriter.text(at.schema(), saved.node()) : null, sent);
+    }
+
+    /**
+     * Whether somebody has chosen another case, or has given a new value to a node that we had displaced.
+     *
+     * @param displaced the saved JSON; null for a node that we have written ourselves
+     */
+    private boolean isTaken(Instance at, @Nullable String displaced, List<TargetSnapshot> sent) {
+        return reads.showsOtherCase(at, intended, sent) || (displaced != null && isSetAgain(at, displaced, sent));
+    }
+
+    private boolean isSetAgain(Instance at, String displaced, List<TargetSnapshot> sent) {
+        TargetSnapshot empty = Nodes.empty(intended);
+        TargetSnapshot saved = Nodes.written(empty, List.of(new Edit.Put(at.path(), displaced, null)));
+        TargetSnapshot shown = reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
+                .map(present -> Nodes.with(intended, present.tree()))
+                .orElse(empty);
+        return new ChangedNodes(saved, shown, List.of(at.path()), _ -> false).values().stream()
+                .filter(node -> node.kind() == Kind.VALUE)
+                .flatMap(node -> Nodes.at(shown, node.path()).stream())
+                .anyMatch(leaf -> !Nodes.isDefault(leaf.instance().schema(), leaf.node())
+                        && sent.stream().noneMatch(one -> one.model().equals(intended.model())
+                                && ChangedNodes.agree(one, shown, leaf.instance())));
     }
 
     /** A leaf-list that returns gets the values that services have added meanwhile. */

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.engine.json.JsonWriter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
@@ -102,8 +104,7 @@ public final class SharedDeviceDiff {
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = prior.restored().stream()
-                .filter(saved -> writesOldValues
-                        && !basis.options().cannotReturn().test(saved.instance().path()))
+                .filter(saved -> writesOldValues && !basis.options().cannotReturn().test(saved))
                 .toList();
         unwanted.addAll(basis.options().unwanted());
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
@@ -311,16 +312,23 @@ public final class SharedDeviceDiff {
                 .toList();
     }
 
+    private Stream<Match> writtenBack() {
+        return Stream.concat(deletes.rests().stream().filter(rest -> !cleared.contains(rest.instance().path())), restored.stream());
+    }
+
+    /** The values of others that it writes back, so that they are read back too. Entries are left out, since they have no place in our order. */
+    List<Node> ofOthers() {
+        return writtenBack()
+                .filter(one -> !one.instance().isEntry())
+                .map(one -> new Node(one.instance().path(), Overwritten.Kind.VALUE, JsonWriter.text(one.instance().schema(), one.node()), one.instance().path()))
+                .toList();
+    }
+
     /** The values of others are written back first, so that another case of their choice wins. Those in moved entries come after the entry. */
     public BackendChange change(long term) {
         List<Update> first = new ArrayList<>();
         List<Update> last = new ArrayList<>();
-        for (Match theirs : Iterables.concat(
-                Iterables.filter(
-                        deletes.rests(),
-                        rest -> !cleared.contains(rest.instance().path())),
-                Iterables.filter(
-                        restored, one -> !appended.contains(one.instance().path())))) {
+        for (Match theirs : writtenBack().filter(one -> !appended.contains(one.instance().path())).toList()) {
             boolean isMoved = Stream.concat(moved.stream(), appended.stream())
                     .anyMatch(entry -> entry.contains(theirs.instance().path()));
             (isMoved ? last : first).add(Updates.of(theirs.instance(), theirs.node()));

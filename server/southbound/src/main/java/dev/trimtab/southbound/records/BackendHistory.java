@@ -22,6 +22,20 @@ public interface BackendHistory {
 
     boolean wasApplied(long transaction);
 
+    /** Whether the backend has confirmed a transaction, and has then shown something else than it was sent. */
+    boolean hasDiffered(long transaction);
+
+    /** The change that an undo takes back; empty if it names none, or the log has lost that. */
+    default Optional<LoggedChange> undoneBy(LoggedChange undo) {
+        return before(undo.transaction())
+                .filter(earlier -> earlier.revision().equals(undo.lineage().undone()))
+                .findFirst();
+    }
+
+    default boolean undoesDifference(LoggedChange undo) {
+        return undoneBy(undo).filter(undone -> hasDiffered(undone.transaction())).isPresent();
+    }
+
     /** Whether retention has deleted an undo between a revision and the changes that lead to a configuration. */
     boolean hasForgottenUndo(Revision from, List<LoggedChange> changes, TargetSnapshot to);
 }

@@ -43,9 +43,18 @@ record StoredHistory(BackendContext context) implements BackendHistory {
 
     @Override
     public boolean wasApplied(long transaction) {
+        return hasStatus(transaction, TargetResult.Status.APPLIED);
+    }
+
+    @Override
+    public boolean hasDiffered(long transaction) {
+        return hasStatus(transaction, TargetResult.Status.DIFFERS);
+    }
+
+    private boolean hasStatus(long transaction, TargetResult.Status status) {
         return context.results()
                 .noted(transaction, context.id())
-                .filter(result -> result.status() == TargetResult.Status.APPLIED)
+                .filter(result -> result.status() == status)
                 .isPresent();
     }
 

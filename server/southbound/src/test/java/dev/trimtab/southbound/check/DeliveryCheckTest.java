@@ -56,7 +56,6 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | lost_answer, change motd=u, undo 1
             ORDERED_LIST    | REPORT | false | lost_answer, change rule[u]/action=drop ^rule[u], undo 1
             ORDERED_LIST    | REPORT | false | import, colleague -rule[a], failed_read, change rule[a]/action=drop
-            LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

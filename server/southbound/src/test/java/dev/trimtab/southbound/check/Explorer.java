@@ -5,11 +5,14 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dev.trimtab.southbound.backend.BackendChange;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,9 +20,13 @@ import java.util.stream.Stream;
 /** Tries every sequence of steps at one shape up to a length, the shortest first. Equal states are merged. */
 final class Explorer {
     private static final int FINDINGS_MAX = 40;
+    private static final Set<Step.Kind> WRITE_FAULTS = Set.of(Step.Kind.REFUSAL, Step.Kind.LOST_ANSWER, Step.Kind.IGNORED_SET, Step.Kind.IGNORED_UPDATES, Step.Kind.FALSE_REFUSAL);
 
     private final Shape shape;
     private final Setting setting;
+
+    /** Whether it sees the Sets, which it does not while a fault is planted. */
+    private final boolean prunes;
 
     /** The first sequence for each broken rule and its kinds of steps. A sequence ends where it breaks one. */
     final Map<String, String> findings = new TreeMap<>();
@@ -29,6 +36,12 @@ final class Explorer {
     /** Whether a last step is possible. Only an undo depends on the history, so the others are tried once for each present state. */
     private final Map<String, Boolean> lastSteps = new HashMap<>();
 
+    /** The Sets of the step that is being taken. */
+    private final List<BackendChange> sets = new ArrayList<>();
+
+    /** For each sequence that can still get a fault before its last step, the faults that would make no difference there. */
+    private final Map<List<Step>, Set<Step.Kind>> idleFaults = new HashMap<>();
+
     long sequences;
     long executed;
 
@@ -37,7 +50,14 @@ final class Explorer {
 
     Explorer(Shape shape, Setting setting) {
         this.shape = shape;
-        this.setting = setting;
+        this.setting = !setting.plant().equals(Plant.NONE) ? setting : setting.with(new Plant() {
+            @Override
+            public BackendChange sent(BackendChange change) {
+                sets.add(change);
+                return change;
+            }
+        });
+        this.prunes = setting.plant().equals(Plant.NONE);
     }
 
     World start() {
@@ -77,11 +97,18 @@ final class Explorer {
                     if (stopsAtFirst && !findings.isEmpty()) {
                         return;
                     }
+                    if (isIdle(from.getValue().steps(), step)) {
+                        continue;
+                    }
                     if (left == 0) {
                         sequences += !step.kind().isFault() && tryLast(from.getValue(), step) ? count : 0;
                         continue;
                     }
+                    sets.clear();
                     World next = tried(from.getValue(), step).orElse(null);
+                    if (prunes && step.kind() != Step.Kind.COLLEAGUE) {
+                        idleFaults.put(with(from.getValue().steps(), step), idleFaults());
+                    }
                     if (next != null) {
                         String key = next.key()
                                 + next.server().historyKey()
@@ -97,6 +124,28 @@ final class Explorer {
         }
     }
 
+    /** A fault of a write changes nothing about a step without a Set. Only a Set with deletes and updates can be taken in part. */
+    private Set<Step.Kind> idleFaults() {
+        if (sets.isEmpty()) {
+            return WRITE_FAULTS;
+        }
+        return sets.stream().anyMatch(set -> !set.deletes().isEmpty() && set.updates().size() + set.replacements().size() > 0)
+                ? Set.of()
+                : Set.of(Step.Kind.IGNORED_UPDATES);
+    }
+
+    /** Whether a step follows a fault that makes no difference to it, so that another sequence has tried the same. */
+    private boolean isIdle(List<Step> before, Step step) {
+        return !before.isEmpty()
+                && before.getLast().kind().isFault()
+                && idleFaults.getOrDefault(with(before.subList(0, before.size() - 1), step), Set.of())
+                        .contains(before.getLast().kind());
+    }
+
+    private static List<Step> with(List<Step> steps, Step last) {
+        return Stream.concat(steps.stream(), Stream.of(last)).toList();
+    }
+
     private boolean tryLast(World from, Step step) {
         return (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.SERVICE)
                 ? tried(from, step).isPresent()
@@ -109,8 +158,7 @@ final class Explorer {
             return next(from, step);
         } catch (RuntimeException e) {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
-            List<Step> steps =
-                    Stream.concat(from.steps().stream(), Stream.of(step)).toList();
+            List<Step> steps = with(from.steps(), step);
             if (findings.size() < FINDINGS_MAX) {
                 findings.putIfAbsent(
                         rule + steps.stream().map(Step::kind).sorted().toList(),
@@ -145,7 +193,7 @@ final class Explorer {
                     new Judge(from.judge()),
                     scene(server, key),
                     key,
-                    Stream.concat(from.steps().stream(), Stream.of(step)).toList(),
+                    with(from.steps(), step),
                     setting.plant().told(told));
         });
     }

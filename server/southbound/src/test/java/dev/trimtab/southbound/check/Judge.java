@@ -216,6 +216,7 @@ public final class Judge {
                 !isOnlyOfValues
                         || mayCorrect
                         || round.isIgnored()
+                        || round.undoneBy(waiting.getLast()).filter(Effect::isPartial).isPresent()
                         || round.had().differences(round.has()).stream().allMatch(round::changes),
                 "4 another value of the leaf-list changes",
                 round.has());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * and with what the previews, the plans and the audit log say.
  *
  * <p>A request that is sent at once and alone promises one value for each node. One that had to wait has seen an earlier device, so a
- * node may then have the value of the difference, or one that a statement has given it.
+ * node may then have the value of the difference, or one that an earlier preview has given it.
  */
 final class Promise {
     private final Round round;
@@ -78,14 +78,25 @@ final class Promise {
         }
     }
 
-    /** The audit log compares with what was sent before, so a waiting change wins over it. */
+    /** Whether a statement gives a node its only value. A preview of this step has planned all that waits. */
+    private boolean isBinding(Statement statement, String node) {
+        // A difference has the configured values of a leaf-list. A correction leaves those of others where the list is shared.
+        boolean mayStay = node.contains("[.=") && !round.wanted().has(node) && !round.setting().isExclusive();
+        return switch (statement.source()) {
+            case PREVIEW, WARNING -> round.isFresh() || round.isNewest(statement);
+            case PLAN -> round.isFresh() && !mayStay;
+            case AUDIT -> !round.changes(node) && !mayStay; // it compares with what was sent before
+            case RESULT, UNSHOWN, DIFFERENCE -> false;
+        };
+    }
+
     private void add(Statement statement) {
         Statement.Content after = statement.after();
         for (String node : nodes) {
             if (!statement.covers(node)) {
                 continue;
             }
-            boolean isBinding = statement.source() == Statement.Source.AUDIT ? !round.changes(node) : round.isFresh();
+            boolean isBinding = isBinding(statement, node);
             switch (after.kind()) {
                 case VALUE, NOTHING -> put(node, after.values().get(node), isBinding);
                 case UNCHANGED -> put(node, had.get(node), isBinding);
@@ -136,7 +147,7 @@ final class Promise {
     /** The preview of an instance's deletion does not list what stays: the device's earlier values, and entries that others use. */
     private boolean outlastsService(String node, Request deletion) {
         String entry = Values.isMandatory(node) ? Values.entryAround(node).orElseThrow() : node;
-        return round.undoneBy(deletion).map(undone -> undone.before().agrees(had, node)).orElse(true)
+        return round.undoneBy(deletion).map(undone -> undone.before().agrees(had, entry)).orElse(true)
                 || (Values.isEntry(entry)
                         && (round.isUnread()
                                 || had.nodes().stream()

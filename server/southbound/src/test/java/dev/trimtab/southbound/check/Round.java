@@ -80,6 +80,12 @@ record Round(
         return told.statements().stream().filter(one -> !one.isOfPreview() && one.source() != Statement.Source.PLAN);
     }
 
+    /** Whether a statement was made in this step, and by no earlier preview. */
+    @SuppressWarnings("ReferenceEquality") // an earlier preview may have said the same
+    boolean isNewest(Statement statement) {
+        return told.statements().stream().anyMatch(one -> one == statement);
+    }
+
     boolean isUnshown(String node) {
         return unshown.stream().anyMatch(place -> Values.isWithin(node, place));
     }

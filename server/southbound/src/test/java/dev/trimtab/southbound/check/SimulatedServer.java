@@ -85,6 +85,7 @@ final class SimulatedServer implements BackendHistory {
     private final List<Version> log;
 
     private final Map<Revision, Optional<List<Overwritten.Node>>> saved;
+    private final Set<Long> differed = new TreeSet<>();
     private final NavigableSet<Integer> sent;
     private final Map<Integer, TargetSnapshot> late;
     /** The device of another target, from the same template. */
@@ -139,6 +140,7 @@ final class SimulatedServer implements BackendHistory {
         this.store = other.store.copy();
         this.log = new ArrayList<>(other.log);
         this.saved = new HashMap<>(other.saved);
+        this.differed.addAll(other.differed);
         this.sent = new TreeSet<>(other.sent);
         this.late = new TreeMap<>(other.late);
         this.values = other.values;
@@ -187,7 +189,7 @@ final class SimulatedServer implements BackendHistory {
     }
 
     String historyKey() {
-        return log.stream()
+        return differed + log.stream()
                 .map(one -> one.key()
                         + one.change().lineage().text()
                         + saved.get(one.snapshot().revision()))
@@ -573,6 +575,7 @@ final class SimulatedServer implements BackendHistory {
         isRequestLast = false;
         refusal = "";
         status = evidence.status().word();
+        changes.stream().filter(_ -> status.equals("differs")).forEach(one -> differed.add(one.transaction()));
         message += evidence.remark();
         statements.addAll(Statement.of(evidence));
         statements.addAll(Statement.of(Statement.Source.AUDIT, plan.corrected()));
@@ -627,6 +630,11 @@ final class SimulatedServer implements BackendHistory {
     @Override
     public boolean wasApplied(long transaction) {
         return transaction <= confirmed;
+    }
+
+    @Override
+    public boolean hasDiffered(long transaction) {
+        return differed.contains(transaction);
     }
 
     @Override

@@ -53,12 +53,13 @@ record UndoRules(Round round, Effect undone) {
 
     /** Whether the user is told that the node, or the other case of its choice, gets something else. The promise checks what it gets. */
     private boolean isWarnedOf(String node) {
-        return round.statements().stream()
+        return round.told().statements().stream()
                 .filter(one -> one.covers(node) || Values.areRivals(node, one.place()))
                 .anyMatch(one -> switch (one.source()) {
                     case WARNING -> one.after().kind() != Kind.UNSAID;
                     case AUDIT, DIFFERENCE -> true;
-                    case PREVIEW, PLAN, RESULT, UNSHOWN -> false;
+                    case RESULT -> round.isUnread() && one.after().kind() == Kind.REST;
+ case PREVIEW, PLAN, UNSHOWN -> false;
                 });
     }
 

@@ -74,7 +74,7 @@ record WriteRules(Round round, Promise promise) {
                 .anyMatch(one -> one.place().equals(place) && one.after().kind() == after);
     }
 
-    /** A read that fails cannot name anything. The result of a retry names what it overwrites, and one without an answer has no result. */
+    /** A read that fails cannot name anything. Only a change that had to wait may leave it to its result, and one without an answer has none. */
     private void judgeNaming(String node) {
         Values had = round.had();
         boolean isUntold = round.isUnread()
@@ -86,7 +86,9 @@ record WriteRules(Round round, Promise promise) {
                         || Values.isEntry(node)
                         || isOurs
                         || isUntold
-                        || round.statements().stream().anyMatch(one -> one.names(node, had)),
+                        || round.statements().stream()
+                                .filter(one -> one.source() != Statement.Source.RESULT || !round.isFresh())
+                                .anyMatch(one -> one.names(node, had)),
                 "4 a colleague's value goes unnamed",
                 node);
     }
