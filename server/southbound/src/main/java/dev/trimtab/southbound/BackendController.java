@@ -27,6 +27,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -39,10 +40,9 @@ import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
 import dev.trimtab.southbound.drift.Adoption;
+import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.drift.Corrections;
-import dev.trimtab.southbound.drift.DriftWatch;
-import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.EffectQuery;
@@ -51,6 +51,10 @@ import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.loop.BackendState;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Status;
+import dev.trimtab.southbound.loop.Watch;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.observe.ImportPlan;
@@ -58,16 +62,20 @@ import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.proxy.ProxyList;
-import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
-import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
-import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.records.SentLease;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
+import dev.trimtab.southbound.runner.ComparisonCommands;
+import dev.trimtab.southbound.runner.DriftQuery;
+import dev.trimtab.southbound.runner.PeriodicImport;
+import dev.trimtab.southbound.runner.RoundCommands;
+import dev.trimtab.southbound.runner.Runner;
+import dev.trimtab.southbound.runner.StoreCommands;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Observation;
@@ -84,7 +92,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
+/** Connects one backend, runs its loop, and answers questions about it. After a failure it begins again, with a new term and connection. */
 public final class BackendController implements Controller {
     private static final Duration START_POLL = Duration.ofMillis(10);
 
@@ -94,16 +102,13 @@ public final class BackendController implements Controller {
     private final Shared shared;
     private final StateReport report;
     private final Accounting accounting;
-    private final Backlog backlog = new Backlog();
-    private final LateSets lateSets;
+    private final Runner runner;
     private final Pacer.Turn turn;
-    private final Hold hold;
     private final ExpectedReboot reboot;
     private volatile @Nullable Session session;
 
     /** What exists while the controller runs. */
-    private record Session(
-            Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch, DeviceReadings readings) {}
+    private record Session(Backend backend, Drivers drivers, DeviceReadings readings) {}
 
     /** The services that the controllers of all backends share. */
     record Shared(
@@ -145,20 +150,24 @@ public final class BackendController implements Controller {
         this.report = new StateReport(
                 state,
                 name,
-                shared.clock(),
                 text -> shared.targets()
                         .findLoaded(settings.target())
                         .map(view -> view.snapshot().masked(text))
                         .orElse(text));
         this.accounting = new Accounting(report);
-        this.hold = shared.holds().of(id, location(), connection.isObserved(), report);
-        this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
+        this.runner = new Runner(
+                BackendState.initial(
+                        new BackendState.Settings(id, ManagementPolicy.of(connection), connection.requestTimeout()),
+                        shared.holds().of(id, location(), connection.isObserved())),
+                shared.clock(),
+                report,
+                new StoreCommands(id, shared.holds(), shared.results(), shared.clock()));
         // A connection can outlast the reboot, as at a proxy. Then no new session compares the device.
         this.reboot = new ExpectedReboot(
                 BackendRecords.reboots(shared.store(), id),
                 report,
                 shared.clock(),
-                () -> watch().ifPresent(DriftWatch::check));
+                this::checkDrift);
     }
 
     BackendId id() {
@@ -169,8 +178,36 @@ public final class BackendController implements Controller {
         return connection;
     }
 
-    Backlog backlog() {
-        return backlog;
+    /** The state of its loop. Does not block. */
+    BackendState state() {
+        return runner.state();
+    }
+
+    Status status() {
+        return state().status();
+    }
+
+    /** The results of its last comparison; empty until the controller runs. */
+    Optional<Watch.Findings> findings() {
+        return Optional.ofNullable(session).map(_ -> state().watch().findings());
+    }
+
+    /** Does not block. */
+    void submit(Event event) {
+        runner.submit(event);
+    }
+
+    /** Starts a drift check that applies the policy, as the timer does. */
+    void checkDrift() {
+        submit(new Event.ComparisonRequested(true));
+    }
+
+    /** Compares the backend with what it was given, and changes nothing. Blocks. */
+    Checked drift() throws InterruptedException {
+        Session running = session;
+        return running == null
+                ? Checked.unknown(id.name(), "it is not connected yet")
+                : new DriftQuery(runner, running.drivers()).ask();
     }
 
     private String location() {
@@ -179,15 +216,14 @@ public final class BackendController implements Controller {
 
     /** Whether its proxy has got another URL since it was made. */
     boolean hasMoved() {
-        return connection.proxy() != null && !hold.location().equals(location());
+        return connection.proxy() != null && !state().hold().location().equals(location());
     }
 
     /** A backend with a change goes before those that only wait to be compared. */
     void add(Change change) {
-        if (!connection.isObserved()) {
-            report.committed(change.view().snapshot().revision());
-        }
-        backlog.add(change);
+        TargetSnapshot after = change.view().snapshot();
+        List<Path> touched = change.edits().stream().map(Edit::path).toList();
+        submit(new Event.Committed(new Backlog.Step(after.revision(), change.transaction(), touched), after));
         turn.hurry();
     }
 
@@ -199,8 +235,14 @@ public final class BackendController implements Controller {
         return accounting;
     }
 
+    /** Until the backend is connected, the stored record decides. */
     Hold hold() {
-        return hold;
+        Hold hold = state().hold();
+        return hold.stage() == Hold.Stage.STORED ? storedHold() : hold;
+    }
+
+    private Hold storedHold() {
+        return shared.holds().of(id, state().hold().location(), connection.isObserved());
     }
 
     ExpectedReboot reboot() {
@@ -214,7 +256,7 @@ public final class BackendController implements Controller {
 
     /** Refuses the call of an action at a device that may be another one. */
     void requireKnownDevice() {
-        if (isDevice() && hold.mayBeAnother()) {
+        if (isDevice() && hold().mayBeAnother()) {
             throw new Failure.FailedPrecondition("the backend of " + id
                             + " may be another device; see 'trimtab targets " + id.target() + "'")
                     .asException();
@@ -266,7 +308,7 @@ public final class BackendController implements Controller {
             return change.migrated().filter(_ -> isDevice()).map(this::preview).orElse(List.of());
         }
         try {
-            return hold.isOn()
+            return hold().isOn()
                     ? List.of(BackendPreview.unknown(id, "the backend is held, and gets this when its hold ends"))
                     : running().drivers().get().preview(change, present);
         } catch (BackendRefusedException | BackendUnavailableException e) {
@@ -289,14 +331,14 @@ public final class BackendController implements Controller {
 
     /** Compares the backend with a configuration, which it may not have got. Blocks. */
     Observed observe(TargetSnapshot present) {
-        return hold.isComparable()
-                ? Observed.of(() -> running().drivers().get().observe(present, hold.isOn()))
+        return hold().isComparable()
+                ? Observed.of(() -> running().drivers().get().observe(present, hold().isOn()))
                 : new Observed.Unknown(Cause.UNRESTORED, "the target is not restored");
     }
 
     /** Blocks. */
     CorrectionPlan correctionPlan(TargetSnapshot present) {
-        Cause held = hold.reason().map(Hold.Reason::cause).orElse(null);
+        Cause held = hold().reason().map(Hold.Reason::cause).orElse(null);
         return CorrectionPlan.of(id.name(), observe(present), shared.clock().instant(), held);
     }
 
@@ -315,15 +357,19 @@ public final class BackendController implements Controller {
 
     /** Why the stored configuration may not be all that the device has at some schema nodes. Does not block. */
     Optional<String> gap(List<Path> nodes) {
-        if (watch().filter(watch -> watch.covers(nodes)).isPresent()) {
+        Session running = session;
+        if (running != null
+                && running.backend().session() != 0
+                && !hold().isOn()
+                && !running.drivers().parts().context().hasChangesWaiting()
+                && state().watch().findings().coverage().covers(nodes)) {
             return Optional.empty();
         }
-        Session running = session;
         return Optional.of("the answer covers only "
                 + (connection.isObserved() ? "the last import" : "what Trimtab manages") + ", and "
                 + (running == null || running.backend().session() == 0
                         ? DeviceReadings.NOT_CONNECTED
-                        : (report.differs()
+                        : (status().differs()
                                         ? "the device has other values, perhaps in place of defaults"
                                         : "the device may have more")
                                 + "; ask the devices (--devices)"));
@@ -412,13 +458,13 @@ public final class BackendController implements Controller {
             throw new BackendUnavailableException("the adapter is not running");
         }
         running.backend().modules();
-        return new EffectQuery(running.backend(), running.sent());
+        return new EffectQuery(running.backend(), state().sent());
     }
 
     private boolean isStarting() {
         Session running = session;
         return connection.adapter() != null
-                && !backlog.isClosed()
+                && !runner.isStopped()
                 && (running == null
                         || (running.backend().session() == 0
                                 && running.backend().problem().isEmpty()));
@@ -436,27 +482,22 @@ public final class BackendController implements Controller {
 
     /** The configurations of which it may have something; none until it runs. */
     List<TargetSnapshot> sent() {
-        return Optional.ofNullable(session)
-                .map(running -> running.sent().snapshots())
-                .orElse(List.of());
+        return state().sent().snapshots();
     }
 
     /** The configuration that it has confirmed last; empty until it runs. */
     Optional<TargetSnapshot> confirmed() {
-        return Optional.ofNullable(session).flatMap(running -> running.sent().confirmed());
+        return state().sent().confirmed();
     }
 
-    /** Returns empty until the controller runs. */
-    Optional<DriftWatch> watch() {
-        return Optional.ofNullable(session).map(Session::watch);
-    }
-
-    /** Gives the backend its configuration again, also if it is held. */
+    /** Gives the backend its configuration again, also if it is held. The end of a hold is stored when this returns. */
     void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
-        watch().ifPresentOrElse(
-                        drift -> drift.correct(user, mayDeleteMost), () -> backlog.correct(user, mayDeleteMost));
-        hold.correct(freesValues);
-        backlog.signal();
+        submit(new Event.CorrectionRequested(user, freesValues, mayDeleteMost, storedHold()));
+        try {
+            runner.store();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Tells an adapter that one of its systems is the right one. Blocks. */
@@ -475,8 +516,11 @@ public final class BackendController implements Controller {
     /** The target whose backend answers in place of this one, or of one of its systems. */
     Optional<TargetId> otherTarget(String name) {
         return name.equals(id.name())
-                ? hold.otherTarget()
-                : report.otherTarget(name).map(TargetId::new);
+                ? hold().otherTarget()
+                : status().systems().stream()
+                        .filter(one -> one.name().equals(name) && !one.otherTarget().isEmpty())
+                        .map(one -> new TargetId(one.otherTarget()))
+                        .findFirst();
     }
 
     /** Takes back what it has reported: its settings count no more. */
@@ -485,8 +529,8 @@ public final class BackendController implements Controller {
     }
 
     /** From here on, the controller neither takes over the backend nor reports. */
-    synchronized void end() {
-        backlog.close();
+    void end() {
+        runner.stop();
         report.end();
     }
 
@@ -510,17 +554,45 @@ public final class BackendController implements Controller {
         shared.releases().recordRemoval(id.target());
         boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
-        SentRevisions sent = takeOver();
-        if (sent == null) {
+        SentLease lease = runner.takeLease(() -> shared.sent().take(id)).orElse(null);
+        if (lease == null) {
             return;
         }
-        backlog.signal();
-        var context = new BackendContext(
+        BackendContext context = context(lease);
+        var setAside = new SetAside(context, shared.store());
+        report.term(term);
+        runner.start(lease, setAside.asReceived(lease.sent()));
+        reboot.resume();
+        if (connection.isObserved()) {
+            report.observeOnly();
+        }
+        turn.await(context.hasChangesWaiting() || connection.adapter() != null);
+        Runner.Lanes lanes = runner.open(connecting(context, isRestored)).orElse(null);
+        if (lanes == null) {
+            turn.end();
+            return;
+        }
+        Neighbours neighbours = shared.connector().neighbours();
+        Runnable leave = connection.proxy() == null ? () -> {} : neighbours.add(connection.proxy(), () -> hold().isAnother());
+        try (Backend backend = connect();
+                var drivers = new Drivers(
+                        new Drivers.Parts(context, backend, term, neighbours, shared.holds(), this::hold),
+                        setAside,
+                        shared.releases())) {
+            serve(lanes, drivers, supervision);
+        } finally {
+            runner.close();
+            leave.run();
+        }
+    }
+
+    private BackendContext context(SentLease lease) {
+        return new BackendContext(
                 id,
                 settings,
                 connection,
-                sent,
-                lateSets,
+                lease,
+                () -> state().late(),
                 shared.targets(),
                 shared.results(),
                 report,
@@ -533,45 +605,34 @@ public final class BackendController implements Controller {
                 new BackendRecords(shared.store(), id),
                 shared.overwritten(),
                 shared.environment());
-        var setAside = new SetAside(context, shared.store());
-        report.term(term);
-        reboot.resume();
-        if (connection.isObserved()) {
-            report.observeOnly();
-        }
-        turn.await(context.hasChangesWaiting() || connection.adapter() != null);
-        if (backlog.isClosed()) {
-            turn.end();
-            return;
-        }
-        boolean mayHaveChanges = sent.mayHave(Revision.NONE.next());
-        hold.begin(
-                isRestored,
-                shared.store().applied(id).isPresent() || mayHaveChanges,
-                () -> !mayHaveChanges
-                        && !context.policy().correctsDrift()
-                        && shared.log().isAddedByUndo(id.target()));
-        Neighbours neighbours = shared.connector().neighbours();
-        Runnable leave = connection.proxy() == null ? () -> {} : neighbours.add(connection.proxy(), hold::isAnother);
-        try (Backend backend = connect()) {
-            reconcile(new Drivers.Parts(context, backend, backlog, term, neighbours), setAside, supervision);
-        } finally {
-            leave.run();
-        }
     }
 
-    private void reconcile(Drivers.Parts parts, SetAside setAside, Context supervision) {
-        var drivers = new Drivers(parts, setAside, shared.releases(), hold);
-        var imports = new PeriodicImport(parts, drivers, shared.reads().turn(), shared.commit());
-        var drift = new DriftWatch(parts, drivers, shared.adoption(), imports, hold, shared.corrections());
-        var readings = new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings());
-        session = new Session(parts.backend(), parts.context().sent(), drivers, drift, readings);
-        Supervised driftCheck = shared.supervisor().start(drift);
-        try (drivers) {
-            new Reconciler(parts, drivers, drift, hold, turn, () -> confirmed(supervision)).run();
+    private Event.Connecting connecting(BackendContext context, boolean isRestored) {
+        Hold stored = storedHold();
+        boolean mayHaveChanges = context.sent().mayHave(Revision.NONE.next());
+        boolean isBack = stored.record().location().isEmpty()
+                && !mayHaveChanges
+                && !context.policy().correctsDrift()
+                && shared.log().isAddedByUndo(id.target());
+        return new Event.Connecting(stored, isRestored, shared.store().applied(id).isPresent() || mayHaveChanges, isBack);
+    }
+
+    private void serve(Runner.Lanes lanes, Drivers drivers, Context supervision) {
+        Drivers.Parts parts = drivers.parts();
+        var imports = new PeriodicImport(drivers, shared.reads().turn(), shared.commit());
+        session = new Session(
+                parts.backend(), drivers, new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings()));
+        Supervised driftCheck = shared.supervisor()
+                .start(new ComparisonCommands(
+                        runner,
+                        lanes.comparisons(),
+                        drivers,
+                        new ComparisonCommands.Services(shared.adoption(), imports, shared.corrections(), turn)));
+        try {
+            new RoundCommands(runner, drivers, shared.corrections(), new RoundCommands.Progress(turn, () -> confirmed(supervision)))
+                    .run(lanes.rounds());
         } finally {
             driftCheck.cancel();
-            drift.end();
             session = null;
         }
     }
@@ -582,12 +643,7 @@ public final class BackendController implements Controller {
         shared.telemetry().initialSync().confirmed(id.target());
     }
 
-    /** The revisions that the backend may hold; null for an ended controller, which must not take them from its successor. */
-    private synchronized @Nullable SentRevisions takeOver() {
-        return backlog.isClosed() ? null : shared.sent().take(id);
-    }
-
-    /** Opens a connection. Each change of its session wakes the reconciler and updates the observation. */
+    /** Opens a connection. Each change of its session wakes the loop and updates the observation. */
     private Backend connect() {
         var backend = new AtomicReference<Backend>();
         var observation = shared.targets()
@@ -597,17 +653,18 @@ public final class BackendController implements Controller {
                         view.model(),
                         shared.targets(),
                         report,
+                        systems -> submit(new Event.SystemsReported(List.copyOf(systems))),
                         shared.clock(),
                         shared.telemetry(),
                         connection.telemetry().isEnabled()));
         Runnable onSession = () -> {
-            backlog.signal();
+            submit(new Event.Signalled());
             Backend connected = backend.get();
             if (connected != null) {
                 observation.ifPresent(looks -> looks.look(connected));
             }
         };
-        Backend device = shared.connector().connect(id.target(), connection, hold::trustedIdentity, onSession);
+        Backend device = shared.connector().connect(id.target(), connection, () -> hold().record().identity(), onSession);
         Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
         backend.set(opened);
         onSession.run(); // the first session may have come before there was anybody to look

@@ -11,6 +11,7 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.driver.AdapterRecord;
+import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.state.StateReports;
 import dev.trimtab.southbound.state.TargetState;
 import java.time.Duration;
@@ -172,14 +173,14 @@ final class BackendControllers {
     synchronized void retryAt(ConnectionSettings adapter) {
         all().stream()
                 .filter(backend -> AdapterRecord.address(backend.connection()).equals(AdapterRecord.address(adapter)))
-                .forEach(backend -> backend.backlog().signal());
+                .forEach(backend -> backend.submit(new Event.Signalled()));
     }
 
     /** Wakes the reconcilers that save a device's changes once they are final. */
     void saveIfDue(TargetId target) {
         of(target).stream()
                 .filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER)
-                .forEach(backend -> backend.backlog().signal());
+                .forEach(backend -> backend.submit(new Event.Signalled()));
     }
 
     synchronized void add(Change change) {
@@ -216,8 +217,7 @@ final class BackendControllers {
         followSystem();
         running.forEach((target, present) -> targets.find(target).ifPresent(view -> {
             for (BackendController backend : present.backends()) {
-                backend.backlog().missed(view.snapshot().revision());
-                backend.backlog().signal();
+                backend.submit(new Event.Missed(view.snapshot().revision()));
             }
         }));
     }

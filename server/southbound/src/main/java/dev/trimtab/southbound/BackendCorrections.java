@@ -21,6 +21,7 @@ import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.SystemHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 asksForAccess(request, chosen) ? withhold(principal, visible, request, chosen) : List.of();
         for (BackendController one : chosen) {
             keepHostKeys(principal, one, visible.view().snapshot());
-            if (one.report().systems().contains(request.trusted())) {
+            if (one.status().systems(_ -> true).contains(request.trusted())) {
                 one.trust(request.trusted());
             }
         }
@@ -158,8 +159,8 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
     /** The SIM cards and accounts that a correction would give access again, by the last comparison. */
     public List<Path> lastRevoked(Principal principal, TargetId target) {
         List<Revocation> all = backends.of(target).stream()
-                .flatMap(backend -> backend.watch().stream())
-                .flatMap(watch -> watch.revocations().stream())
+                .flatMap(backend -> backend.findings().stream())
+                .flatMap(found -> found.revoked().stream())
                 .toList();
         return all.isEmpty() ? List.of() : entries(reads.read(principal, Action.READ, target), all);
     }
@@ -186,7 +187,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                         || named(target, request)
                                 .noneMatch(one -> one.isDevice()
                                         ? trusted.equals(target.value())
-                                        : one.report().systems().contains(trusted)))) {
+                                        : one.status().systems(_ -> true).contains(trusted)))) {
             throw new Failure.FailedPrecondition(
                             "only one target's device, by the target's name, or one of its systems can be trusted; 'trimtab targets "
                                     + target + "' lists them")
@@ -199,7 +200,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                                         one.id().name(),
                                         why.event(),
                                         why.endsOnRequest(request.isOfMany(), trusted.equals(target.value())))),
-                        one.report().heldSystems().stream()
+                        one.status().systems(SystemHealth::isAnother).stream()
                                 .map(system ->
                                         new Held(system, Hold.Reason.EXCHANGED.event(), system.equals(trusted)))))
                 .toList();

@@ -26,14 +26,17 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
-import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Status;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;
 import dev.trimtab.southbound.observe.ImportRemarks;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.state.SystemHealth;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -88,7 +91,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                         .thenComparing(one -> one.drift().isEmpty()))
                 .orElse(Checked.unknown("", ""));
         if (source.drift().isEmpty()
-                && backends.of(target).stream().anyMatch(one -> one.report().hasRefused())) {
+                && backends.of(target).stream().anyMatch(one -> one.status().hasRefused())) {
             throw new Failure.FailedPrecondition(
                             "nothing is adopted, since the backend has refused a change. Undo that change first; 'trimtab targets "
                                     + target + "' says why it is refused")
@@ -127,7 +130,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
     /** With another target's values in its configuration, a target could no longer tell the two backends apart. */
     private void requireOwn(BackendController backend) {
         TargetId target = backend.id().target();
-        if (!backend.report().heldSystems().isEmpty()
+        if (!backend.status().systems(SystemHealth::isAnother).isEmpty()
                 || (backend.hold().reason().equals(Optional.of(Hold.Reason.EXCHANGED))
                         && !backends.isObserved(target))) {
             throw new Failure.FailedPrecondition("nothing is taken over, since another "
@@ -155,7 +158,8 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                 .filter(one -> one.isDevice()
                         && ManagementPolicy.of(one.connection()).correctsDrift()
                         && !one.hold().isOn())
-                .map(one -> one.report().rounds())
+                .map(BackendController::status)
+.map(status -> status.phase() == Status.Phase.PENDING ? -1 : status.rounds())
                 .toList();
     }
 
@@ -275,7 +279,9 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         }
         TargetSnapshot now = reads.read(principal, Action.READ, target).view().snapshot();
         source.filter(BackendController::isDevice).ifPresent(one -> one.noteImport(now, paths));
-        backends.of(target).forEach(one -> one.watch().ifPresent(DriftWatch::imported));
+        backends.of(target).stream()
+.filter(one -> one.backend().flatMap(Backend::inspection).isPresent())
+.forEach(one -> one.submit(new Event.ImportedFromAdapter()));
         return result;
     }
 

@@ -146,7 +146,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     /** Why a device has refused the transaction before a change, unless the change undoes that. */
     private Stream<BackendPreview> refusal(TargetSnapshot present, TargetChange change) {
         return backends.of(present.target()).stream()
-                .filter(one -> one.isDevice() && one.report().hasRefused())
+                .filter(one -> one.isDevice() && one.status().hasRefused())
                 .filter(_ -> !change.lineage().undone().equals(present.revision()))
                 .flatMap(one -> one.result(present).filter(TargetResult::wasRefused).stream())
                 .map(refused -> new BackendPreview(

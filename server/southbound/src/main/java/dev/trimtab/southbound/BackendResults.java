@@ -17,7 +17,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.drift.Checked;
-import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.loop.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,8 +137,8 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
     /** The last transaction may have arrived while an earlier one is refused, or before the backend has drifted. */
     private TargetResult asOfNow(TargetResult last) {
         TargetId target = last.target();
-        boolean isRefusing = any(target, StateReport::hasRefused);
-        if (last.status() != TargetResult.Status.APPLIED || !(isRefusing || any(target, StateReport::differs))) {
+        boolean isRefusing = any(target, Status::hasRefused);
+        if (last.status() != TargetResult.Status.APPLIED || !(isRefusing || any(target, Status::differs))) {
             return last;
         }
         return new TargetResult(
@@ -163,7 +163,7 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
         Awaited awaited = await(last, wait, null);
         // A refusal that is being retried may be out of date.
         while (awaited.results().stream().anyMatch(one -> one.wasRefused() && !one.isIsolated())
-                && !any(now.target(), StateReport::hasRefused)
+                && !any(now.target(), Status::hasRefused)
                 && end - System.nanoTime() > 0) {
             Uninterruptibles.sleepUninterruptibly(RETRY_POLL);
             awaited = await(last, Duration.ofNanos(end - System.nanoTime()), null);
@@ -175,7 +175,7 @@ public record BackendResults(Backends backends, ReadService reads, TransactionSe
                         now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
     }
 
-    private boolean any(TargetId target, Predicate<StateReport> holds) {
-        return backends.of(target).stream().map(BackendController::report).anyMatch(holds);
+    private boolean any(TargetId target, Predicate<Status> holds) {
+        return backends.of(target).stream().map(BackendController::status).anyMatch(holds);
     }
 }

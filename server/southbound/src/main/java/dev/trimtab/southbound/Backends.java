@@ -15,8 +15,8 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Checked;
-import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.loop.Watch;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.FreshState;
@@ -69,8 +69,8 @@ public interface Backends extends AnswerSource {
     /** The results of the last comparisons. Does not block. */
     default List<Checked> lastDrift(TargetId target) {
         return of(target).stream()
-                .flatMap(backend -> backend.watch().stream())
-                .map(DriftWatch::last)
+                .flatMap(backend -> backend.findings().stream())
+                .map(Watch.Findings::last)
                 .toList();
     }
 

@@ -73,7 +73,7 @@ record PolicyEffects(Function<TargetId, List<BackendController>> controllers) {
 
     /** The nodes that only the device had at its last comparison. */
     private static Stream<Path> surplus(BackendController device) {
-        return device.watch().flatMap(watch -> watch.last().drift()).stream()
+        return device.findings().flatMap(found -> found.last().drift()).stream()
                 .flatMap(drift -> Stream.concat(drift.edits().stream(), drift.additions().stream()))
                 .filter(Edit.Delete.class::isInstance)
                 .map(Edit::path);

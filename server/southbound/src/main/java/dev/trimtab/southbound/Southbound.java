@@ -35,11 +35,11 @@ import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Corrections;
-import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.loop.Watch;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReadings;
 import dev.trimtab.southbound.proxy.ProxyList;
@@ -241,11 +241,7 @@ public final class Southbound implements Backends, AutoCloseable {
         List<Checked> all = new ArrayList<>();
         try {
             for (BackendController backend : controllers.of(target)) {
-                Optional<DriftWatch> watch = backend.watch();
-                all.add(
-                        watch.isEmpty()
-                                ? Checked.unknown(backend.id().name(), "it is not connected yet")
-                                : watch.get().ask());
+                all.add(backend.drift());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -304,7 +300,7 @@ public final class Southbound implements Backends, AutoCloseable {
 
     /** Starts a drift check of the target's backends now. */
     public void compare(TargetId target) {
-        controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::check));
+        controllers.of(target).forEach(BackendController::checkDrift);
     }
 
     @Override
@@ -330,8 +326,8 @@ public final class Southbound implements Backends, AutoCloseable {
                             .orElse(""),
                     devices.size() == 1
                             ? devices.getFirst()
-                                    .watch()
-                                    .map(DriftWatch::notImported)
+                                    .findings()
+                                    .map(Watch.Findings::notImported)
                                     .orElse(Set.of())
                             : Set.of());
         }
@@ -346,7 +342,7 @@ public final class Southbound implements Backends, AutoCloseable {
     @Override
     public boolean reaches(TargetId target) {
         List<BackendController> all = controllers.of(target);
-        return !all.isEmpty() && all.stream().allMatch(one -> one.report().isConnected());
+        return !all.isEmpty() && all.stream().allMatch(one -> one.status().isConnected());
     }
 
     @Override
@@ -382,7 +378,7 @@ public final class Southbound implements Backends, AutoCloseable {
         String noted = outcomes.progress(index, target);
         return noted.isEmpty()
                 ? controllers.of(target).stream()
-                        .map(backend -> backend.report().progress())
+                        .map(backend -> backend.status().progress())
                         .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("")
@@ -401,7 +397,7 @@ public final class Southbound implements Backends, AutoCloseable {
                         backend.id().name(),
                         answers.getOrDefault(backend.id().name(), Optional.empty())
                                 .map(TargetResult::status),
-                        backend.report().isConnected()))
+                        backend.status().isConnected()))
                 .toList();
     }
 

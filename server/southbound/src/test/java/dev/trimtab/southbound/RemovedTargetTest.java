@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.proxy.Neighbours;
@@ -16,23 +17,25 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.drift.Corrections;
-import dev.trimtab.southbound.drift.DriftWatch;
-import dev.trimtab.southbound.drift.PeriodicImport;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.reconcile.Reconciler;
+import dev.trimtab.southbound.loop.BackendState;
+import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentLease;
 import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.runner.RoundCommands;
+import dev.trimtab.southbound.runner.Runner;
+import dev.trimtab.southbound.runner.StoreCommands;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.StateReports;
@@ -44,6 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -53,22 +57,20 @@ class RemovedTargetTest {
 
     /** The reconciler has just begun to look when the target is removed: its configuration is shown as empty a moment later. */
     @Test
-    void backendIsNotToldToDeleteEverything() {
+    void backendIsNotToldToDeleteEverything() throws InterruptedException {
         try (var server = new TestServer(TestModels.all())) {
             server.commit(TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=shop]", """
                 {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","exclusive":true}}\
                 """));
             TargetSettings settings = server.targets().settings(SHOP).orElseThrow();
             List<Object> sent = new CopyOnWriteArrayList<>();
-            var backlog = new Backlog();
             var backend = (Backend) Proxy.newProxyInstance(
                     Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, call, arguments) -> {
                         switch (call.getName()) {
                             case "session" -> {
-                                backlog.close(); // one look is enough
                                 return 1L;
                             }
-                            case "identity" -> {
+                            case "identity", "problem" -> {
                                 return "";
                             }
                             case "features" -> {
@@ -83,7 +85,7 @@ class RemovedTargetTest {
                             case "modules", "read" -> {
                                 return List.of();
                             }
-                            case "inspection", "rollbackTimer", "whyNoRollbackTimer" -> {
+                            case "inspection", "systems", "rollbackTimer", "whyNoRollbackTimer" -> {
                                 return Optional.empty();
                             }
                             case "set" -> sent.add(arguments[0]);
@@ -91,12 +93,11 @@ class RemovedTargetTest {
                         }
                         return null;
                     });
-            var held = new SentRevisions(BackendId.of(SHOP), ConfigStore.inMemory(), List.of());
-            held.handOver(); // this comes first
+            var lease = new SentLease(BackendId.of(SHOP), ConfigStore.inMemory(), SentRevisions.NONE);
+            lease.handOver(); // this comes first
             var report = new StateReport(
                     new TargetState(SHOP, Set.of("default"), new StateReports(server.targets(), Clock.systemUTC())),
                     "default",
-                    Clock.systemUTC(),
                     text -> text);
             var releases = new Releases(
                     server.store(),
@@ -108,8 +109,8 @@ class RemovedTargetTest {
                     BackendId.of(SHOP),
                     settings,
                     Objects.requireNonNull(settings.backends().get("default")),
-                    held,
-                    new LateSets(Clock.systemUTC(), Duration.ZERO),
+                    lease,
+                    () -> LateSets.NONE,
                     server.targets(),
                     new Results(server.store(), new Outcomes(server.store(), _ -> Set.of())),
                     report,
@@ -122,32 +123,31 @@ class RemovedTargetTest {
                     new BackendRecords(server.store(), BackendId.of(SHOP)),
                     new Overwritten(server.store()),
                     (_, _) -> false);
-            backlog.signal();
+            var holds = new Holds(server.store(), server.targets(), Stream::empty);
+            Hold hold = holds.of(context.id(), context.connection().location(), false);
+            var runner = new Runner(
+                    BackendState.initial(new BackendState.Settings(context.id(), context.policy(), Duration.ZERO), hold),
+                    Clock.systemUTC(),
+                    report,
+                    new StoreCommands(context.id(), holds, context.results(), Clock.systemUTC()));
+            runner.start(lease, lease.sent());
+            Runner.Lanes lanes = runner.open(new Event.Connecting(hold, true, false, false)).orElseThrow();
+            var drivers = new Drivers(
+                    new Drivers.Parts(context, backend, 1, new Neighbours(), holds, () -> runner.state().hold()),
+                    new SetAside(context, server.store()),
+                    releases);
+            var commands = new RoundCommands(
+                    runner,
+                    drivers,
+                    new Corrections(_ -> {}, TestServer.ADMIN),
+                    new RoundCommands.Progress(new Pacer(1, Duration.ofSeconds(1)).turn(), () -> {}));
 
-            var parts = new Drivers.Parts(context, backend, backlog, 1, new Neighbours());
-            Hold hold = new Holds(server.store(), server.targets(), Stream::empty)
-                    .of(context.id(), context.connection().location(), false, report);
-            var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
-            new Reconciler(
-                            parts,
-                            drivers,
-                            new DriftWatch(
-                                    parts,
-                                    drivers,
-                                    (_, _, _) -> {},
-                                    new PeriodicImport(
-                                            parts,
-                                            drivers,
-                                            new Pacer(1, Duration.ofSeconds(1)).turn(),
-                                            server.service()::commit),
-                                    hold,
-                                    new Corrections(_ -> {}, TestServer.ADMIN)),
-                            hold,
-                            new Pacer(1, Duration.ofSeconds(1)).turn(),
-                            () -> {})
-                    .run();
+            var rounds = CompletableFuture.runAsync(() -> commands.run(lanes.rounds()), Thread::startVirtualThread);
+            await().until(() -> runner.state().isResting());
+            runner.stop();
+            rounds.join();
 
-            assertThat(backlog.isClosed()).isTrue();
+            assertThat(runner.state().delivery().session().isGreeted()).isTrue();
             assertThat(sent).isEmpty();
         }
     }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Records a backend's answers as the results of transactions. */
-public record ResultRecorder(BackendContext context, Backlog backlog) {
+public record ResultRecorder(BackendContext context) {
     private static final Logger log = LoggerFactory.getLogger(ResultRecorder.class);
 
     /** The device waits for a confirmation. The result is isolated, so that the store keeps the revision before it. */
@@ -24,7 +24,7 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
                         sent.transaction(),
                         sent.revision(),
                         evidence.status(),
-                        joined(evidence.remark(), TimedCommit.SENT))
+                        joined(evidence.remark(), TimedCommits.SENT))
                 .isolated()));
     }
 
@@ -37,8 +37,8 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
     }
 
     /** Records the results of single transactions, whatever becomes of the others. */
-    public void arrived(TargetSnapshot sent, List<Backlog.Step> steps, Evidence evidence) throws InterruptedException {
-        arrived(steps, steps.isEmpty() ? List.of() : backlog.carriedBy(sent.revision()), evidence);
+    public void arrived(Goal goal, List<Backlog.Step> steps, Evidence evidence) throws InterruptedException {
+        arrived(steps, Backlog.carriedBy(goal.to().revision(), goal.steps()), evidence);
     }
 
     private void arrived(List<Backlog.Step> steps, List<Revision> carried, Evidence evidence)

@@ -8,6 +8,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.UnsavedCause;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,7 +120,7 @@ public final class StartupSaver {
     }
 
     /** Ends a round. Returns when to call again, if something is left to save. */
-    public Optional<Instant> saveIfDue(Instant now) {
+    public Optional<Instant> saveIfDue(Instant now, boolean hasRefused) {
         isFirstChange = false;
         if (!isDue()) {
             return Optional.empty();
@@ -129,7 +130,6 @@ public final class StartupSaver {
         }
         if (!context.sent().unconfirmed().isEmpty()
                 || context.sent().confirmed().filter(this::isFinal).isEmpty()) {
-            boolean hasRefused = context.report().hasRefused();
             context.report()
                     .unsaved(
                             UnsavedCause.WAITING,
@@ -162,13 +162,13 @@ public final class StartupSaver {
         return isUnsaved
                 && mode == SaveMode.BY_SERVER
                 && !context.connection().isObserved()
-                && context.sent().isOurs();
+                && context.lease().isOurs();
     }
 
     /** Returns why it has failed. */
     private Optional<String> save() {
         try {
-            context.results().requireLeadership();
+            Results.requireLeadership(context.results());
             backend.save(term);
             clear();
             return Optional.empty();
@@ -184,7 +184,7 @@ public final class StartupSaver {
     private boolean isFinal(TargetSnapshot has) {
         return !context.marks().isPending(has.target())
                 && !context.marks().hasUnconfirmed(has.target(), has.revision())
-                && !context.lateSets().threaten(has.revision());
+                && !context.lateSets().get().threaten(has.revision());
     }
 
     private void clear() {

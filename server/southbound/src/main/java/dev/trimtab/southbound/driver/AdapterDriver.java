@@ -8,7 +8,6 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.apply.ChangeSender;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
@@ -18,7 +17,10 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Refusal;
 import dev.trimtab.southbound.observe.Correction;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
@@ -35,7 +37,6 @@ import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.plan.Route;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
-import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Cause;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,11 +58,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private final BackendContext context;
     private final Backend backend;
 
-    private final Backlog backlog;
+    private final Drivers.Parts parts;
     private final Releases releases;
-    private final Hold hold;
-
-    private final ChangeSender sender;
     private final ResultRecorder recorder;
     private final AdapterResults results;
     private final Deliveries deliveries;
@@ -70,19 +68,17 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private boolean isEnrolled;
 
-    AdapterDriver(Drivers.Parts parts, Releases releases, Hold hold) {
-        this.hold = hold;
+    AdapterDriver(Drivers.Parts parts, Releases releases) {
+        this.parts = parts;
         this.term = parts.term();
         this.context = parts.context();
         this.backend = parts.backend();
-        this.backlog = parts.backlog();
         this.releases = releases;
 
-        this.sender = new ChangeSender(context, backend);
-        this.recorder = new ResultRecorder(context, backlog);
+        this.recorder = new ResultRecorder(context);
         this.results = new AdapterResults(context);
         this.deliveries = new Deliveries(context, backend);
-        this.sequence = new TransactionSequence(context, backend, backlog);
+        this.sequence = new TransactionSequence(context, backend);
         this.gate = new ConfirmationGate(context, backend);
     }
 
@@ -186,14 +182,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     }
 
     @Override
-    public boolean isKnownByAddress() {
-        return false;
-    }
-
-    @Override
-    public Optional<Observed> begin() {
+    public Event.Greeted greet(@Nullable TargetSnapshot given) {
         results.lostTrack();
-        return Optional.empty();
+        return new Event.Greeted(backend.session(), "", null, "", !context.records().deletions().paths().isEmpty());
     }
 
     @Override
@@ -207,30 +198,39 @@ final class AdapterDriver implements Driver, AutoCloseable {
     }
 
     @Override
-    public Goal next(Goal goal) throws BackendUnavailableException {
-        context.report().pending();
-        if (!isEnrolled && context.sent().isOurs()) {
+    public Event.Chosen choose(Goal whole) throws BackendUnavailableException {
+        if (!isEnrolled && context.lease().isOurs()) {
             releases.enrol(context.id().target(), context.connection(), backend);
             isEnrolled = true;
         }
-        TargetSnapshot next = sequence.next(goal, () -> gate.cut(goal));
-        return next.revision().equals(goal.to().revision())
-                ? goal
-                : new Goal(next, goal.waiting().upTo(next), goal.followsSteps(), goal.known(), goal.now());
-    }
-
-    @Override
-    public Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException {
-        if (!gate.blocks(goal.to(), gate.marks(goal))) {
-            return Optional.empty();
+        TargetSnapshot next = sequence.next(whole, () -> gate.cut(whole));
+        Goal goal = next.revision().equals(whole.to().revision())
+                ? whole
+                : new Goal(next, whole.waiting().upTo(next), whole.followsSteps(), whole.known(), whole.now());
+        boolean hasEffects = gate.blocks(next, gate.marks(goal));
+        if (hasEffects) {
+            var _ = sequence.mergeWithNext(next);
         }
-        sequence.mergeWithNext(goal.to());
-        return Optional.of(new Outcome.Waiting(
-                "the change has destructive effects, so this backend gets it when its commit is confirmed"));
+        return new Event.Chosen(whole, goal, null, List.of(), null, hasEffects);
     }
 
+    /** When one system refuses a change, the others keep their part of it. An undo then leaves no difference, so an empty change is sent too. */
     @Override
-    public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
+    public Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException {
+        Goal goal = command.goal();
+        Plan plan = plan(goal);
+        BackendChange.Marks marks = plan.change().marks();
+        boolean lacksPolicy = backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
+        return new Attempt(
+                goal,
+                plan,
+                List.of(),
+                !plan.change().isEmpty() || lacksPolicy || goal.known().hasRefused() || gate.isDeferring(),
+                marks != null && marks.undoesImport() && !context.policy().correctsDrift(),
+                null);
+    }
+
+    private Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
         Route route = Route.of(
                 goal,
@@ -275,7 +275,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
         boolean followsRestore =
-                goal.known().applied() == null && !backend.features().reportsDeliveries() && hold.awaitsReview();
+                goal.known().applied() == null && !backend.features().reportsDeliveries() && parts.holds().awaitsReview();
         if (!(goal.waiting().whole() || followsRestore) || confirmed == null) {
             return List.of();
         }
@@ -300,36 +300,37 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 : List.of();
     }
 
-    /** When one system refuses a change, the others keep their part of it. An undo then leaves no difference, so an empty change is sent too. */
     @Override
-    public Outcome apply(Goal goal, Plan plan)
-            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-        BackendChange change = plan.change();
+    public void save(Attempt attempt) throws BackendRefusedException, BackendUnavailableException {
+        Systems systems = backend.systems().orElse(null);
+        if (attempt.goal().waiting().whole() && systems != null) {
+            systems.prepareCorrection();
+        }
+        parts.save(attempt.plan());
+    }
+
+    @Override
+    public Event.OfRound write(Command.Write write) throws BackendRefusedException, InterruptedException {
+        BackendChange change = write.attempt().plan().change();
+        Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, () -> Evidence.NONE);
+        if (result instanceof Event.Accepted) {
+            context.report().arbitration(backend.arbitrates());
+            Optional.ofNullable(change.marks()).ifPresent(marked -> gate.accepted(write.attempt().to(), marked));
+        } else {
+            results.lostTrack();
+        }
+        return result;
+    }
+
+    @Override
+    public Event.Noted note(Attempt attempt, Evidence evidence) throws BackendUnavailableException {
         try {
-            Systems systems = backend.systems().orElse(null);
-            if (goal.waiting().whole() && systems != null) {
-                systems.prepareCorrection();
-            }
-            sender.save(plan);
-            boolean lacksPolicy = systems != null && goal.known().applied() == null && goal.isRepeated(context);
-            if (!change.isEmpty() || lacksPolicy || goal.known().hasRefused() || gate.isDeferring()) {
-                SentRevisions sent = context.sent();
-                if (!(change.reminder() == null ? sent.sending(goal.to()) : sent.sendingToAdapter(goal.to()))) {
-                    return new Outcome.Ended();
-                }
-                sender.send(goal, List.of(change), null, () -> Evidence.NONE);
-                Optional.ofNullable(change.marks()).ifPresent(marked -> gate.accepted(goal.to(), marked));
-            }
             results.answered(backend);
         } catch (BackendUnavailableException e) {
             results.lostTrack();
             throw e;
         }
-        confirmed(goal, plan);
-        boolean leavesDrift = change.marks() != null
-                && change.marks().undoesImport()
-                && !context.policy().correctsDrift();
-        return new Outcome.Confirmed(goal, plan, leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
+        return new Event.Noted(attempt, Evidence.NONE, attempt.goal().allSteps(context), null, "");
     }
 
     /** An adapter leaves alone what it cannot understand, and corrects the rest even if it refuses some objects. */
@@ -351,11 +352,13 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 .toList();
     }
 
-    private void confirmed(Goal goal, Plan plan) throws InterruptedException {
+    @Override
+    public boolean record(Command.RecordResults command) throws InterruptedException {
+        Goal goal = command.noted().attempt().goal();
+        Plan plan = command.noted().attempt().plan();
         TargetSnapshot sent = goal.to();
-        boolean isRepeated = goal.isRepeated(context);
-        List<Backlog.Step> steps = goal.allSteps(context);
-        context.sent().confirmed(sent);
+        boolean isRepeated = command.isRepeated();
+        List<Backlog.Step> steps = command.noted().steps();
         context.report().leftBehind(plan.leftBehind(), List.of());
 
         List<Revision> carried = Backlog.carriedBy(sent.revision(), steps);
@@ -370,24 +373,21 @@ final class AdapterDriver implements Driver, AutoCloseable {
         } else if (!plan.change().isEmpty() || !isRepeated) {
             recorder.confirmed(goal, steps, Evidence.of(plan), results.exceptions(sent, goal.steps()), Stream.empty());
         }
+        return true;
     }
 
     @Override
-    public boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal)
-            throws InterruptedException {
+    public boolean refused(Refusal refusal) throws InterruptedException {
+        Goal goal = refusal.goal();
         try {
             results.answered(backend);
-            results.refused(goal.to(), goal.steps(), refusal.isRepeated());
+            results.refused(goal.to(), goal.steps(), refusal.cause().isRepeated());
         } catch (BackendUnavailableException _) {
             results.lostTrack();
         }
-        recorder.refused(goal, String.valueOf(refusal.getMessage()), results::hasArrived);
+        recorder.refused(goal, refusal.reason(), results::hasArrived);
         gate.refused(goal.to());
-        if (goal.waiting().whole() && backend.systems().isPresent()) {
-            backlog.resent(); // or each retry would correct later edits too
-        }
-        sequence.mergeWithNext(goal.to());
-        return true;
+        return sequence.mergeWithNext(goal.to());
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
-import dev.trimtab.southbound.records.SentRevisions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class ConfirmationGate {
     private final BackendContext context;
     private final Backend backend;
-    private final SentRevisions revisions;
     private final RevisionMarks marks;
 
     /** The revision of the last Set that the adapter has refused. */
@@ -45,14 +43,13 @@ final class ConfirmationGate {
     ConfirmationGate(BackendContext context, Backend backend) {
         this.context = context;
         this.backend = backend;
-        this.revisions = context.sent();
         this.marks = context.marks();
     }
 
     /** The marks for a configuration that is to be sent now. */
     BackendChange.Marks marks(Goal goal) {
         TargetSnapshot next = goal.to();
-        Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+        Revision from = context.sent().confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
         boolean isUndo = marks.hasUndo(next.target(), from, next.revision());
         List<LoggedChange> changes = isUndo ? goal.changes(context) : List.of();
         return new BackendChange.Marks(
@@ -82,7 +79,7 @@ final class ConfirmationGate {
 
     /** Where a goal is cut, so that the undo of an import goes out by itself. The adapter could not tell its objects from others otherwise. */
     Optional<Revision> cut(Goal goal) {
-        Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+        Revision from = context.sent().confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
         List<LoggedChange> changes =
                 marks.hasUndo(goal.to().target(), from, goal.to().revision())
                         ? untried(goal.changes(context))
@@ -127,9 +124,9 @@ final class ConfirmationGate {
         if (next.revision().equals(destructive)) {
             return true;
         }
-        var query = new EffectQuery(backend, revisions);
+        var query = new EffectQuery(backend, context.sent());
         try {
-            for (TargetSnapshot sent : revisions.snapshots()) {
+            for (TargetSnapshot sent : context.sent().snapshots()) {
                 if (sent.model().equals(next.model())
                         && backend.features()
                                 .needsConfirmation(query.of(

@@ -3,8 +3,13 @@ package dev.trimtab.southbound.driver;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Refusal;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
@@ -17,8 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first five methods write nothing, and any thread may
- * call them. The others belong to the reconciler. Source: ADR 130.
+ * Carries out the loop's commands at one kind of backend. The first five methods write nothing, and any thread may call them. The others
+ * belong to the thread of the rounds. Source: ADR 130.
  */
 public interface Driver {
     /**
@@ -28,9 +33,9 @@ public interface Driver {
      */
     Observed observe(TargetSnapshot configuration, boolean isUnsent);
 
-    /** As {@link #observe} for a drift check, which also tells the hold who answers. The last result may stand for the same answer. */
-    default Observed check(TargetSnapshot configuration, boolean isUnsent, @Nullable LastComparison last) {
-        return observe(configuration, isUnsent);
+    /** As {@link #observe} for a drift check, which also finds out who answers. The last result may stand for the same answer. */
+    default Event.Check check(TargetSnapshot configuration, boolean isUnsent, @Nullable LastComparison last) {
+        return Event.Check.of(observe(configuration, isUnsent));
     }
 
     /** What an import would make of a configuration. */
@@ -43,16 +48,8 @@ public interface Driver {
     List<Revocation> revocations(TargetSnapshot configuration)
             throws BackendRefusedException, BackendUnavailableException;
 
-    /** Whether another address may mean other systems. */
-    boolean isKnownByAddress();
-
-    /** Begins a session, which may begin a hold. Gives a comparison with what the backend confirmed last, if that can spare it the whole configuration. */
-    Optional<Observed> begin() throws BackendUnavailableException;
-
-    /** Goes on with a change that was left {@link Outcome.Waiting}; empty if there is none. */
-    default Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException {
-        return Optional.empty();
-    }
+    /** See {@link Command.Greet}. */
+    Event.Greeted greet(@Nullable TargetSnapshot given) throws BackendUnavailableException;
 
     /** Whether there is something to send even without a new revision. */
     boolean hasWork(Instant now);
@@ -60,28 +57,28 @@ public interface Driver {
     /** Returns when {@link #hasWork} may become true by itself. */
     Optional<Instant> nextDue(Instant now);
 
-    /** The part of a goal that is sent next. */
-    Goal next(Goal goal) throws BackendRefusedException, BackendUnavailableException;
+    /** Finds the part of a goal that is sent next. */
+    Event.Chosen choose(Goal goal) throws BackendRefusedException, BackendUnavailableException;
 
-    /** Present if the goal must not be sent yet. */
-    Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException;
+    Attempt plan(Command.MakePlan command) throws BackendRefusedException, BackendUnavailableException;
 
-    Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException;
+    /** Stores what an attempt overwrites. */
+    void save(Attempt attempt) throws BackendRefusedException, BackendUnavailableException;
 
-    /** Sends a plan, and records the results of its transactions. */
-    Outcome apply(Goal goal, Plan plan)
+    Event.OfRound write(Command.Write write)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException;
+
+    /** See {@link Command.Note}. */
+    Event.Noted note(Attempt attempt, Evidence evidence) throws BackendUnavailableException;
+
+    /** Records the results of a confirmed change. Returns false while the backend has only a part of its revision. */
+    boolean record(Command.RecordResults command) throws InterruptedException;
 
     /** The drift that a plan has overwritten, once the backend has answered. */
     default List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
         return isRefused ? List.of() : plan.corrected();
     }
 
-    /**
-     * Records a refusal.
-     *
-     * @param plan null if there was none yet
-     * @return false if it does not stand yet, because less is to be tried at once
-     */
-    boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal) throws InterruptedException;
+    /** Records a refusal. Returns whether a later transaction is to be sent at once. */
+    boolean refused(Refusal refusal) throws InterruptedException;
 }

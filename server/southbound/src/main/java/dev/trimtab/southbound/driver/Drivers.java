@@ -12,24 +12,27 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.loop.Traits;
 import dev.trimtab.southbound.observe.DeviceAccounts;
 import dev.trimtab.southbound.observe.Revocation;
-import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds out whether a backend is a device or an adapter. No other step of delivery asks. Thread-safe. */
 public final class Drivers implements AutoCloseable {
-    private final StartupSaver saver;
+    private final Parts parts;
     private final BackendContext context;
     private final Backend backend;
+    private final StartupSaver saver;
     private final DeviceDriver device;
     private final AdapterDriver adapter;
     private final Releases releases;
-    private final Hold hold;
 
     /** The last session in which the backend has named its modules. */
     private volatile Identity identity = new Identity(-1, false);
@@ -37,16 +40,43 @@ public final class Drivers implements AutoCloseable {
     private record Identity(long session, boolean isAdapter) {}
 
     /** What both drivers work with. */
-    public record Parts(BackendContext context, Backend backend, Backlog backlog, long term, Neighbours neighbours) {}
+    public record Parts(
+            BackendContext context, Backend backend, long term, Neighbours neighbours, Holds holds, Supplier<Hold> hold) {
+        ChangeSender sender() {
+            return new ChangeSender(context.id(), backend, context.results(), context.observer());
+        }
 
-    public Drivers(Parts parts, SetAside setAside, Releases releases, Hold hold) {
-        this.saver = new StartupSaver(parts.context(), parts.backend(), parts.term());
+        void save(Plan plan) throws BackendRefusedException, BackendUnavailableException {
+            ChangeSender.save(
+                    plan, context.records(), one -> context.overwritten().save(context.id(), one.change(), one.nodes()));
+        }
+    }
+
+    public Drivers(Parts parts, SetAside setAside, Releases releases) {
+        this.parts = parts;
         this.context = parts.context();
-        this.releases = releases;
-        this.hold = hold;
         this.backend = parts.backend();
-        this.device = new DeviceDriver(parts, setAside, hold, saver);
-        this.adapter = new AdapterDriver(parts, releases, hold);
+        this.releases = releases;
+        this.saver = new StartupSaver(context, backend, parts.term());
+        this.device = new DeviceDriver(parts, setAside, saver);
+        this.adapter = new AdapterDriver(parts, releases);
+    }
+
+    public Parts parts() {
+        return parts;
+    }
+
+    /** The driver for the commands that only a device gets. */
+    public DeviceDriver device() {
+        return device;
+    }
+
+    /** Does not block. */
+    public Traits traits() {
+        return new Traits(
+                context.connection().isObserved() || !isAdapter(),
+                backend.systems().isPresent(),
+                backend.inspection().isPresent());
     }
 
     /** Blocks until the backend has answered once in this session. */
@@ -79,7 +109,7 @@ public final class Drivers implements AutoCloseable {
         try {
             return get() instanceof DeviceDriver
                     ? Optional.of(
-                            new DevicePreview(device.planner(context.state()), change, present).all(_ -> List.of()))
+                            new DevicePreview(device.planner(), change, present).all(_ -> List.of()))
                     : Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return Optional.of(List.of(BackendPreview.unknown(context.id(), String.valueOf(e.getMessage()))));
@@ -103,7 +133,7 @@ public final class Drivers implements AutoCloseable {
                 .confirmed()
                 .filter(one -> one.model().equals(configuration.model()))
                 .orElse(configuration);
-        TargetSnapshot given = Nodes.written(confirmed, hold.unsentInBackup(context.log(), confirmed, configuration));
+        TargetSnapshot given = Nodes.written(confirmed, parts.hold().get().unsentInBackup(context.log(), confirmed, configuration));
         try {
             return Optional.of(get().revocations(configuration).stream()
                     .filter(one -> one.isOf(given, configuration))

@@ -23,6 +23,7 @@ import dev.trimtab.southbound.driver.SetAsideRecord.Overlay;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.InstanceChanges;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.SentRevisions;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -75,21 +76,26 @@ public final class SetAside {
 
     private Instant nextRetry = Instant.MAX;
 
-    /** The configurations that the device may hold become what it really got. */
     public SetAside(BackendContext context, ConfigStore store) {
         this.context = context;
         this.store = store;
         this.table = SetAsideRecord.table(store);
         SetAsideRecord stored = table.get(context.id().toString()).orElse(SetAsideRecord.NONE);
         stored.entries().forEach(entry -> entries.put(entry.instance(), entry));
-        for (Overlay overlay : stored.overlays()) {
-            overlays.put(overlay.revision(), overlay);
-            context.sent().alter(overlay.revision(), original -> Nodes.edited(original, overlay.edits()));
-        }
+        stored.overlays().forEach(overlay -> overlays.put(overlay.revision(), overlay));
         context.sent()
                 .confirmed()
                 .map(device -> overlays.get(device.revision()))
                 .ifPresent(overlay -> restored = overlay.kept());
+    }
+
+    /** Returns the configurations that the device may hold, as it really got them. */
+    public SentRevisions asReceived(SentRevisions sent) {
+        SentRevisions received = sent;
+        for (Overlay overlay : overlays.values()) {
+            received = received.altered(overlay.revision(), original -> Nodes.edited(original, overlay.edits()));
+        }
+        return received;
     }
 
     /** Whether the device has, or gets, something else than a revision of the target. */
@@ -158,7 +164,6 @@ public final class SetAside {
             overlays.compute(intended.revision(), (_, _) -> sending);
         }
         store();
-        context.sent().noteOriginal(intended);
         return next == null ? intended : next.configuration();
     }
 

@@ -13,7 +13,6 @@ import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.LoggedChange;
-import dev.trimtab.southbound.records.SentRevisions;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -30,8 +29,7 @@ final class TransactionSequence {
 
     private final RevisionMarks marks;
     private final Backend backend;
-    private final Backlog backlog;
-    private final SentRevisions revisions;
+    private final BackendContext context;
     private final ChangeLog log;
     private Revision least = new Revision(0);
     private Revision newest = new Revision(0);
@@ -39,10 +37,9 @@ final class TransactionSequence {
     /** The next configurations, so that a long backlog is read from the log only once. */
     private final NavigableMap<Revision, TargetSnapshot> rebuilt = new TreeMap<>();
 
-    TransactionSequence(BackendContext context, Backend backend, Backlog backlog) {
+    TransactionSequence(BackendContext context, Backend backend) {
         this.backend = backend;
-        this.backlog = backlog;
-        this.revisions = context.sent();
+        this.context = context;
         this.log = context.log();
         this.marks = context.marks();
     }
@@ -54,9 +51,9 @@ final class TransactionSequence {
      */
     TargetSnapshot next(Goal goal, Supplier<Optional<Revision>> cut) {
         TargetSnapshot intended = goal.to();
-        Optional<Revision> confirmed = revisions.confirmed().map(TargetSnapshot::revision);
+        Optional<Revision> confirmed = context.sent().confirmed().map(TargetSnapshot::revision);
         newest = intended.revision();
-        revisions.snapshots().forEach(sent -> raise(sent.revision()));
+        context.sent().snapshots().forEach(sent -> raise(sent.revision()));
         confirmed.ifPresent(revision -> raise(revision.next()));
         if (!backend.features().wantsEachTransaction()) {
             raise(cut.get().orElse(newest));
@@ -69,9 +66,6 @@ final class TransactionSequence {
         }
         if (rebuilt.isEmpty() || !rebuilt.firstEntry().getValue().model().equals(intended.model())) {
             return intended;
-        }
-        if (!goal.followsSteps()) {
-            backlog.missed(newest); // or the reconciler would stop where the steps do
         }
         return rebuilt.firstEntry().getValue();
     }
@@ -106,19 +100,17 @@ final class TransactionSequence {
         }
     }
 
-    /** A later transaction may fix what was refused, or undo what was not confirmed, so it does not wait. */
-    void mergeWithNext(TargetSnapshot sent) {
+    /** A later transaction may fix what was refused, or undo what was not confirmed, so it does not wait. Returns whether there is one. */
+    boolean mergeWithNext(TargetSnapshot sent) {
         raise(sent.revision().next());
-        if (least.compareTo(newest) <= 0) {
-            backlog.signal();
-        }
+        return least.compareTo(newest) <= 0;
     }
 
     /** The change with its transaction. What a backend gets when it is added, or once more, is nobody's transaction. */
     BackendChange attributed(BackendChange change, Goal goal) {
         TargetSnapshot sent = goal.to();
         Revision revision = sent.revision();
-        boolean isNew = revisions
+        boolean isNew = context.sent()
                 .confirmed()
                 .map(confirmed -> confirmed.revision().compareTo(revision) < 0)
                 .orElseGet(() ->

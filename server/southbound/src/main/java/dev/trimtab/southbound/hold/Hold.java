@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.core.log.BackendId;
-import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
@@ -11,37 +8,41 @@ import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Decides whether one backend may get changes. A hold ends when a comparison finds no harm, or when somebody corrects the backend. Thread-safe. */
-public final class Hold {
+/**
+ * Says whether one backend may get changes. A hold ends when a comparison finds no harm, or when somebody corrects the backend.
+ *
+ * @param record the part that is stored
+ * @param asked the last answer to the question who the backend is
+ */
+public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked) {
     private static final int VALUES_MAX = 20_000;
 
-    private final ConfigStore store;
-    private final boolean isObserved;
-    private final Holds holds;
+    /**
+     * The backend, as its settings describe it.
+     *
+     * @param restoredAt the first transaction after the server's last restore
+     */
+    public record Subject(TargetId target, String location, boolean isObserved, long restoredAt) {}
 
-    private final String id;
-    private final TargetId target;
-    private final String location;
-    private final StateReport report;
-    private final long restoredAt;
-    private volatile @Nullable Reason reason;
-    private boolean hasBegun;
-    private boolean isRestored = true;
+    /** A hold is in force once its backend is about to be connected. */
+    public enum Stage {
+        STORED,
+        UNRESTORED,
+        BEGUN
+    }
 
-    /** The last session in which the backend was asked who it is, with the identity that it showed and the answer. */
-    private long session = -1;
+    /** The identity that a backend has shown in a session, and who it is. */
+    public record Asked(long session, String identity, DeviceRecognition.Answer answer) {
+        private static final Asked NEVER = new Asked(-1, "", DeviceRecognition.Answer.UNKNOWN);
+    }
 
-    private String shown = "";
-    private DeviceRecognition.Answer answer = DeviceRecognition.Answer.UNKNOWN;
+    /** The hold after a comparison. The message says why it goes on, and is empty if it has ended. */
+    public record Judged(Hold hold, String message) {}
 
     /** Why a backend is held. The names are stored. */
     public enum Reason {
@@ -79,158 +80,121 @@ public final class Hold {
         }
     }
 
-    Hold(ConfigStore store, Holds holds, BackendId backend, String location, boolean isObserved, StateReport report) {
-        this.store = store;
-        this.holds = holds;
-        this.id = Holds.id(backend);
-        this.target = backend.target();
-        this.location = location;
-        this.report = report;
-        this.isObserved = isObserved;
-        this.restoredAt = Math.max(
-                store.jumps().newest(),
-                LastRestore.of(store).map(LastRestore::firstTransaction).orElse(0L));
+    public static Hold of(Subject subject, HoldRecord stored) {
+        return new Hold(subject, stored, Stage.STORED, Asked.NEVER);
     }
 
     /**
-     * Reads the records, before the backend is connected.
+     * Puts the hold in force, before the backend is connected.
      *
      * @param hasGotChanges whether anything was sent to it at an earlier address
      * @param isBack whether an undo has brought its target back, and what was changed meanwhile has to stay
      */
-    public synchronized void begin(boolean isRestored, boolean hasGotChanges, BooleanSupplier isBack) {
-        this.isRestored = isRestored;
-        hasBegun = true;
-        change(last -> {
-            HoldRecord here = last.location().equals(location) ? last : last.trusting(location, "");
-            if (isObserved) {
-                return here.heldFor(Reason.OBSERVED).with(Reading.DONE, last.values());
-            }
-            if (last.location().isEmpty()) {
-                return last.reason() == null && isBack.getAsBoolean() ? here.heldFor(Reason.UNDONE_REMOVAL) : here;
-            }
-            boolean outlasts = last.reason() == Reason.OBSERVED
-                    || last.reason() == Reason.UNDONE_REMOVAL
-                    || last.reason() == Reason.RESTORE;
-            return hasGotChanges || outlasts ? last : here.heldFor(null);
-        });
+    public Hold begin(boolean isRestored, boolean hasGotChanges, boolean isBack) {
+        return new Hold(subject, begun(hasGotChanges, isBack), isRestored ? Stage.BEGUN : Stage.UNRESTORED, Asked.NEVER);
     }
 
-    private void change(UnaryOperator<HoldRecord> change) {
-        holds.change(target, id, change);
-        reason = hasBegun ? storedReason() : null;
-    }
-
-    private @Nullable Reason storedReason() {
-        HoldRecord stored = holds.get(id);
-        if (!isRestored || isObserved || stored.suspicion() != null) {
-            return isRestored ? stored.suspicion() : Reason.UNRESTORED;
+    private HoldRecord begun(boolean hasGotChanges, boolean isBack) {
+        HoldRecord here = record.location().equals(location()) ? record : record.trusting(location(), "");
+        if (subject.isObserved()) {
+            return here.heldFor(Reason.OBSERVED).with(Reading.DONE, record.values());
         }
-        return hasMoved(stored) && (stored.reason() == null || stored.reason() == Reason.MIGRATION)
-                ? Reason.NEW_ADDRESS
-                : stored.reason();
-    }
-
-    private boolean hasMoved(HoldRecord stored) {
-        return stored.reason() == Reason.UNDONE_REMOVAL
-                || !(stored.location().isEmpty() || stored.location().equals(location));
-    }
-
-    /** Returns why the backend is held, if it is. Until {@link #begin}, the stored records decide. */
-    public synchronized Optional<Reason> reason() {
-        return Optional.ofNullable(hasBegun ? reason : storedReason());
-    }
-
-    public synchronized void afterUndoneImport() {
-        change(last -> last.heldFor(Reason.UNDONE_IMPORT));
-    }
-
-    /** Holds the device while it has nodes that a correction would delete. */
-    public synchronized void afterMigration() {
-        change(last -> last.heldFor(Reason.MIGRATION));
-    }
-
-    /** The host key or certificate with which the backend was last trusted; empty for none. */
-    public String trustedIdentity() {
-        return holds.get(id).identity();
-    }
-
-    public synchronized boolean hasAsked(long present) {
-        return session == present;
-    }
-
-    /** Whether it is not known yet that the backend of a session is the right one. */
-    public synchronized boolean needsAnswer(long present) {
-        return session != present || answer.kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
-    }
-
-    /** How the backend's address and identity compare with the trusted ones. */
-    public synchronized DeviceRecognition.Identity compare(String identity) {
-        HoldRecord stored = holds.get(id);
-        boolean areKnown = !identity.isEmpty() && !stored.identity().isEmpty();
-        return new DeviceRecognition.Identity(
-                hasMoved(stored),
-                areKnown && !identity.equals(stored.identity()),
-                areKnown && identity.equals(stored.identity()),
-                stored.suspicion() == Reason.EXCHANGED);
-    }
-
-    public DeviceRecognition.Others others(String identity) {
-        return holds.others(location, identity);
-    }
-
-    /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
-    public synchronized void identify(long present, String identity, DeviceRecognition.Answer found) {
-        if (!needsAnswer(present)) {
-            return; // a person has trusted it while it was compared
+        if (record.location().isEmpty()) {
+            return record.reason() == null && isBack ? here.heldFor(Reason.UNDONE_REMOVAL) : here;
         }
-        DeviceRecognition.Identity compared = compare(identity);
-        session = present;
-        shown = identity;
-        answer = found;
-        change(last -> switch (found.kind()) {
-            case SAME_OR_EMPTY -> last.trusting(location, identity);
-            case EXCHANGED -> last.suspected(Reason.EXCHANGED);
-            case ANOTHER -> last.suspected(compared.hasMoved() ? null : Reason.REPLACED);
-            case UNKNOWN ->
-                compared.hasChanged() && !compared.hasMoved() && last.suspicion() == null
-                        ? last.suspected(Reason.UNIDENTIFIED)
-                        : last;
-        });
+        boolean outlasts = record.reason() == Reason.OBSERVED
+                || record.reason() == Reason.UNDONE_REMOVAL
+                || record.reason() == Reason.RESTORE;
+        return hasGotChanges || outlasts ? record : here.heldFor(null);
     }
 
-    /** Whether a person has yet to say that this is the right backend, or the backend has to show it. */
-    public synchronized boolean mayBeAnother() {
-        HoldRecord stored = holds.get(id);
-        return stored.suspicion() != null || hasMoved(stored);
+    private Hold with(HoldRecord next) {
+        return new Hold(subject, next, stage, asked);
     }
 
-    public boolean isAnother() {
-        return reason == Reason.EXCHANGED || reason == Reason.REPLACED;
-    }
-
-    /** The target whose device answers in this backend's place. */
-    public synchronized Optional<TargetId> otherTarget() {
-        return Optional.ofNullable(answer.other()).filter(_ -> isAnother());
-    }
-
-    public String location() {
-        return location;
+    /** Returns why the backend is held, or will be when it is connected. */
+    public Optional<Reason> reason() {
+        if (stage == Stage.UNRESTORED) {
+            return Optional.of(Reason.UNRESTORED);
+        }
+        if (subject.isObserved() || record.suspicion() != null) {
+            return Optional.ofNullable(record.suspicion());
+        }
+        return hasMoved() && (record.reason() == null || record.reason() == Reason.MIGRATION)
+                ? Optional.of(Reason.NEW_ADDRESS)
+                : Optional.ofNullable(record.reason());
     }
 
     public boolean isOn() {
-        return reason != null;
+        return stage != Stage.STORED && reason().isPresent();
+    }
+
+    private boolean isOn(Reason why) {
+        return isOn() && reason().orElseThrow() == why;
+    }
+
+    public boolean hasMoved() {
+        return record.reason() == Reason.UNDONE_REMOVAL
+                || !(record.location().isEmpty() || record.location().equals(location()));
+    }
+
+    public Hold heldFor(Reason why) {
+        return with(record.heldFor(why));
+    }
+
+    /** Whether it is not known yet that the backend of a session is the right one. */
+    public boolean needsAnswer(long session) {
+        return asked.session() != session || asked.answer().kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
+    }
+
+    /** How the backend's address and identity compare with the trusted ones. */
+    public DeviceRecognition.Identity compare(String identity) {
+        boolean areKnown = !identity.isEmpty() && !record.identity().isEmpty();
+        return new DeviceRecognition.Identity(
+                hasMoved(),
+                areKnown && !identity.equals(record.identity()),
+                areKnown && identity.equals(record.identity()),
+                record.suspicion() == Reason.EXCHANGED);
+    }
+
+    /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
+    public Hold identify(Asked now) {
+        if (!needsAnswer(now.session())) {
+            return this; // a person has trusted it while it was compared
+        }
+        DeviceRecognition.Identity compared = compare(now.identity());
+        HoldRecord next = switch (now.answer().kind()) {
+            case SAME_OR_EMPTY -> record.trusting(location(), now.identity());
+            case EXCHANGED -> record.suspected(Reason.EXCHANGED);
+            case ANOTHER -> record.suspected(compared.hasMoved() ? null : Reason.REPLACED);
+            case UNKNOWN ->
+                compared.hasChanged() && !compared.hasMoved() && record.suspicion() == null
+                        ? record.suspected(Reason.UNIDENTIFIED)
+                        : record;
+        };
+        return new Hold(subject, next, stage, now);
+    }
+
+    /** Whether a person has yet to say that this is the right backend, or the backend has to show it. */
+    public boolean mayBeAnother() {
+        return record.suspicion() != null || hasMoved();
+    }
+
+    public boolean isAnother() {
+        return isOn(Reason.EXCHANGED) || isOn(Reason.REPLACED);
+    }
+
+    /** The target whose device answers in this backend's place. */
+    public Optional<TargetId> otherTarget() {
+        return Optional.ofNullable(asked.answer().other()).filter(_ -> isAnother());
+    }
+
+    public String location() {
+        return subject.location();
     }
 
     public boolean isAfterRestore() {
-        return isOn() && isComparable() && holds.get(id).reason() == Reason.RESTORE;
-    }
-
-    /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
-    public boolean awaitsReview() {
-        return LastRestore.of(store)
-                .filter(last -> last.acknowledgedBy().isEmpty())
-                .isPresent();
+        return isOn() && isComparable() && record.reason() == Reason.RESTORE;
     }
 
     /** The edits that waited for the backend in the backup whose restore holds it. */
@@ -238,94 +202,91 @@ public final class Hold {
         return !isAfterRestore()
                 ? List.of()
                 : log.between(Optional.of(confirmed.revision()), now, Map.of()).stream()
-                        .filter(change -> change.transaction() < restoredAt)
+                        .filter(change -> change.transaction() < subject.restoredAt())
                         .flatMap(change -> change.edits().stream())
                         .toList();
     }
 
     /** A target that is not restored is empty by accident, so no comparison says anything. */
     public boolean isComparable() {
-        return reason != Reason.UNRESTORED;
+        return stage != Stage.UNRESTORED;
     }
 
     /** Says why nothing is sent, until a comparison says more. */
-    public void announce(boolean isConnected) {
-        Reason now = reason;
-        if (now == Reason.UNRESTORED) {
-            report.problem(
-                    now.cause,
-                    "the target is not restored, so nothing is sent until 'trimtab git release " + target
-                            + "'; 'trimtab git' says why");
-        } else if (now != null && isConnected) {
-            report.problem(now.cause, "it is compared after " + now.event + " before it gets anything");
-        }
+    public Optional<Observed.Unknown> announcement(boolean isConnected) {
+        return reason().filter(now -> isConnected || now == Reason.UNRESTORED)
+                .map(now -> new Observed.Unknown(
+                        now.cause,
+                        now == Reason.UNRESTORED
+                                ? "the target is not restored, so nothing is sent until 'trimtab git release "
+                                        + subject.target() + "'; 'trimtab git' says why"
+                                : "it is compared after " + now.event + " before it gets anything"));
     }
 
     /** Whether a configuration was committed after the restore that holds the backend. */
     public boolean isNewer(TargetSnapshot configuration) {
-        return isAfterRestore() && configuration.transaction() >= restoredAt;
+        return isAfterRestore() && configuration.transaction() >= subject.restoredAt();
     }
 
     public void requireImportable(TargetSnapshot present) {
         if (isNewer(present)) {
-            throw new Failure.FailedPrecondition("target " + target
+            throw new Failure.FailedPrecondition("target " + subject.target()
                             + " is held, and an import would drop what was committed since the restore;"
-                            + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct")
+                            + " first end the hold with 'trimtab drift " + subject.target() + "' and --adopt or --correct")
                     .asException();
         }
     }
 
     /** Ends the hold of a backend whose systems are the same at any address. */
-    public synchronized void trustAddress() {
-        if (reason == Reason.NEW_ADDRESS) {
-            release();
-        }
+    public Hold trustAddress() {
+        return isOn(Reason.NEW_ADDRESS) ? released() : this;
     }
 
     /**
-     * Ends the hold if the backend is the right one and no harm is found. Otherwise it says why the hold goes on. The caller wakes the
-     * reconciler.
+     * Ends the hold if the backend is the right one and no harm is found.
      *
      * @param differences how many of those that were found still count
      */
-    public synchronized void judge(Observed.Compared found, int differences) {
-        Reason event = holds.get(id).reason();
-        boolean isVerified = event != Reason.RESTORE
-                || (reason == event
-                        && found.unfit().isEmpty()
-                        && uses(Stream.concat(found.differences(), found.others().stream()))
-                        && found.isConclusive());
+    public Judged judge(Observed.Compared found, int differences) {
+        Reason event = record.reason();
+        Optional<Hold> read = isOn(Reason.RESTORE) && found.unfit().isEmpty()
+                ? using(Stream.concat(found.differences(), found.others().stream()))
+                : Optional.empty();
+        Hold next = read.orElse(this);
         boolean differs = (event == Reason.MIGRATION && !mayBeAnother())
                 ? found.edits().stream().anyMatch(Edit.Delete.class::isInstance)
                 : differences > 0;
-        if (reason == Reason.EXCHANGED) {
-            keep("another target's device answers in its place", false);
-        } else if (differs) {
-            keep(
+        if (isOn(Reason.EXCHANGED)) {
+            return next.keep("another target's device answers in its place", false);
+        }
+        if (differs) {
+            return next.keep(
                     isAnother() ? "it has other values, and so is another device" : "it differs from the configuration",
                     !found.edits().isEmpty());
-        } else if (!isVerified
-                || (event == Reason.OBSERVED && !isObserved && !found.isConclusive())
-                || (mayBeAnother() && session >= 0)) {
-            keep("not all that it has can be compared", false);
-        } else {
-            release();
         }
+        if ((event == Reason.RESTORE && (read.isEmpty() || !found.isConclusive()))
+                || (event == Reason.OBSERVED && !subject.isObserved() && !found.isConclusive())
+                || (mayBeAnother() && asked.session() >= 0)) {
+            return next.keep("not all that it has can be compared", false);
+        }
+        return new Judged(next.released(), "");
     }
 
     /** Says why the hold goes on, unless somebody has corrected the backend. */
-    public synchronized void keep(String why, boolean canAdopt) {
-        Reason now = reason;
-        if (holds.get(id).reading() == Reading.CORRECTED && !isAnother()) {
-            release();
-        } else if (now != null) {
-            report.held(now.cause, "held since " + now.event + ", because " + why + ". " + advice(now, canAdopt));
+    public Judged keep(String why, boolean canAdopt) {
+        if (record.reading() == Reading.CORRECTED && !isAnother()) {
+            return new Judged(released(), "");
         }
+        return new Judged(
+                this,
+                reason().map(now -> "held since " + now.event + ", because " + why + ". " + advice(now, canAdopt))
+                        .orElse(""));
     }
 
     private String advice(Reason now, boolean canAdopt) {
+        TargetId target = subject.target();
         String drift = "'trimtab drift " + target;
-        if (isObserved) {
+        if (subject.isObserved()) {
             return "Nothing is imported until the right device is back, or you run " + drift + " --adopt'";
         }
         String start = switch (now) {
@@ -341,50 +302,40 @@ public final class Hold {
     }
 
     /**
-     * Adds to the values that the backend uses: one that was adopted is no difference any more, and still unknown to its pool. Too many are
-     * as good as unknown.
+     * Adds to the values that the backend uses: one that was adopted is no difference any more, and still unknown to its pool.
      *
      * @param edits what would lead the backend to its configuration, with all that others have configured
-     * @return whether they are stored
+     * @return empty for too many values, which are as good as unknown
      */
-    private boolean uses(Stream<Edit> edits) {
-        Stream<String> earlier = holds.get(id).values().stream();
+    private Optional<Hold> using(Stream<Edit> edits) {
         List<String> values = Stream.concat(
-                        earlier,
+                        record.values().stream(),
                         edits.flatMap(edit -> Stream.ofNullable(edit.before())).flatMap(PoolValues::in))
                 .distinct()
                 .sorted()
                 .toList();
-        if (values.size() > VALUES_MAX) {
-            return false;
-        }
-        change(last -> last.with(last.reading() == Reading.UNREAD ? Reading.DONE : last.reading(), values));
-        return true;
+        Reading reading = record.reading() == Reading.UNREAD ? Reading.DONE : record.reading();
+        return values.size() > VALUES_MAX ? Optional.empty() : Optional.of(with(record.with(reading, values)));
     }
 
     /**
-     * Ends the hold on request. An unread backend is read first, when it is there. The caller wakes the reconciler.
+     * Ends the hold on request. An unread backend is read first, when it is there.
      *
      * @param freesValues whether pools may hand out the values that the backend used
      */
-    public synchronized void correct(boolean freesValues) {
-        if (mayBeAnother()) {
-            answer = DeviceRecognition.Answer.SAME_OR_EMPTY;
-            change(last -> last.trusting(location, shown));
-        }
-        if (freesValues) {
-            change(last -> last.with(Reading.DONE, List.of()));
-        }
-        if (holds.get(id).reading() == Reading.DONE) {
-            release();
-        } else {
-            change(last -> last.with(Reading.CORRECTED, last.values()));
-        }
+    public Hold correct(boolean freesValues) {
+        Hold trusted = mayBeAnother()
+                ? identify(new Asked(asked.session(), asked.identity(), DeviceRecognition.Answer.SAME_OR_EMPTY))
+                : this;
+        HoldRecord next = freesValues ? trusted.record.with(Reading.DONE, List.of()) : trusted.record;
+        return next.reading() == Reading.DONE
+                ? trusted.with(next).released()
+                : trusted.with(next.with(Reading.CORRECTED, next.values()));
     }
 
-    private void release() {
-        change(last -> last.trusting(location, hasMoved(last) ? shown : last.identity())
-                .heldFor(isObserved ? Reason.OBSERVED : null)
-                .with(Reading.DONE, last.values()));
+    private Hold released() {
+        return with(record.trusting(location(), hasMoved() ? asked.identity() : record.identity())
+                .heldFor(subject.isObserved() ? Reason.OBSERVED : null)
+                .with(Reading.DONE, record.values()));
     }
 }

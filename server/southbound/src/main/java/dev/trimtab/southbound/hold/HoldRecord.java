@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
  * @param suspicion why it may be another backend; null if it is not suspected
  * @param values those that it used at a restore, and that pools skip
  */
-record HoldRecord(
+public record HoldRecord(
         String location,
         String identity,
         @Nullable Reason reason,
         @Nullable Reason suspicion,
         Reading reading,
         List<String> values) {
-    static final HoldRecord NONE = new HoldRecord("", "", null, null, Reading.DONE, List.of());
+    public static final HoldRecord NONE = new HoldRecord("", "", null, null, Reading.DONE, List.of());
     private static final Codec<HoldRecord> JSON = Codec.json(HoldRecord::json, (_, json) -> of(json));
 
     /** The earliest folders of format 7 have only the location, as text. */
-    static final Codec<HoldRecord> CODEC = new Codec<>(
+    public static final Codec<HoldRecord> CODEC = new Codec<>(
             JSON.encode(),
             (id, bytes) -> bytes.length > 0 && bytes[0] == '{'
                     ? JSON.decode().apply(id, bytes)
                     : NONE.trusting(Codec.TEXT.decode().apply(id, bytes), ""));
 
     /** Whether its values have been read after a restore. The names are stored. */
-    enum Reading {
+    public enum Reading {
         DONE,
         UNREAD,
         /** The backend was corrected while it was unread, and is released after one more try to read it. */

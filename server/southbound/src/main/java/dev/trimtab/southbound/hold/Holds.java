@@ -9,18 +9,17 @@ import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.hold.HoldRecord.Reading;
 import dev.trimtab.southbound.records.BackendRecords;
-import dev.trimtab.southbound.state.StateReport;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The stored holds of all backends, and the values that those used at the restore. Thread-safe; calls block. */
@@ -74,9 +73,17 @@ public final class Holds implements UsedValues {
         }
     }
 
-    /** The hold of one backend, which may be over or never have begun. */
-    public Hold of(BackendId backend, String location, boolean isObserved, StateReport report) {
-        return new Hold(store, this, backend, location, isObserved, report);
+    /** The stored hold of one backend, which may be over or never have begun. */
+    public Hold of(BackendId backend, String location, boolean isObserved) {
+        long restoredAt = Math.max(
+                store.jumps().newest(),
+                LastRestore.of(store).map(LastRestore::firstTransaction).orElse(0L));
+        return Hold.of(new Hold.Subject(backend.target(), location, isObserved, restoredAt), get(id(backend)));
+    }
+
+    /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
+    public boolean awaitsReview() {
+        return LastRestore.of(store).filter(last -> last.acknowledgedBy().isEmpty()).isPresent();
     }
 
     /** Whether a backend is held after a restore. */
@@ -84,24 +91,26 @@ public final class Holds implements UsedValues {
         return get(id(backend)).reason() == Hold.Reason.RESTORE;
     }
 
-    static String id(BackendId backend) {
+    private static String id(BackendId backend) {
         return backend.target() + "#" + backend.name();
     }
 
-    HoldRecord get(String id) {
+    private HoldRecord get(String id) {
         return table.get(id).orElse(HoldRecord.NONE);
     }
 
-    /** A reconciler may still write while its target is removed. That record would outlast the removal, so it goes too. */
-    void change(TargetId target, String id, UnaryOperator<HoldRecord> change) {
-        table.update(id, present -> Optional.of(change.apply(present.orElse(HoldRecord.NONE))));
-        if (targets.settings(target).isEmpty()) {
-            table.remove(id);
+    /** Replaces a record. A hold that {@link #begin} has stored since {@code before} was read stays. */
+    public void store(BackendId backend, HoldRecord before, HoldRecord after) {
+        table.update(id(backend), present -> present.filter(one -> one.reading() == Reading.UNREAD && !one.equals(before))
+                .map(begun -> after.heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, begun.values()))
+                .or(() -> Optional.of(after)));
+        if (targets.settings(backend.target()).isEmpty()) { // the record would outlast the removal of its target
+            table.remove(id(backend));
         }
     }
 
     /** The other targets, as a device at a location and with an identity is compared with them. Two targets may share one location. */
-    DeviceRecognition.Others others(String location, String identity) {
+    public DeviceRecognition.Others others(String location, String identity) {
         return new DeviceRecognition.Others(
                 sent,
                 other -> table.rows(other + "#").stream()

@@ -17,6 +17,13 @@ public sealed interface Observed {
     record Unknown(Cause cause, String reason) implements Observed {
         public static final Unknown UNCOMPARED =
                 new Unknown(Cause.UNCOMPARED, "the device has not been compared since the last change");
+
+        /** The result of a read that the backend has refused, or has not answered. */
+        public static Unknown of(Exception failure) {
+            return failure instanceof BackendUnavailableException unavailable
+                    ? new Unknown(Cause.of(unavailable), "the backend could not be compared: " + failure.getMessage())
+                    : new Unknown(Cause.UNREADABLE, "the backend does not tell what it has: " + failure.getMessage());
+        }
     }
 
     /**
@@ -132,10 +139,8 @@ public sealed interface Observed {
     static Observed of(Read<Observed> comparison) {
         try {
             return comparison.get();
-        } catch (BackendRefusedException e) {
-            return new Unknown(Cause.UNREADABLE, "the backend does not tell what it has: " + e.getMessage());
-        } catch (BackendUnavailableException e) {
-            return new Unknown(Cause.of(e), "the backend could not be compared: " + e.getMessage());
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return Unknown.of(e);
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.ImmutableList;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.diff.ChangedPaths;
@@ -15,39 +14,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one target that its backend has not confirmed, and the signals its reconciler waits for.
+ * The changes of one target that its backend has not confirmed, and the requests for a correction. Beyond {@value #CHANGES_MAX} changes the
+ * paths are forgotten, and the configurations are compared.
  *
- * <p>Bounded: beyond {@value #CHANGES_MAX} changes the paths are forgotten, and the configurations are compared. Thread-safe.
+ * @param newest the configuration after the last step; null while there are no steps
+ * @param forgotten the revision of the newest change whose paths were forgotten or missed; null while there is none
+ * @param taken the request that the present round, or an earlier one, has tried to meet
+ * @param later the request that has come since
  */
-public final class Backlog {
+public record Backlog(
+        List<Step> steps,
+        @Nullable TargetSnapshot newest,
+        @Nullable Revision forgotten,
+        @Nullable Request taken,
+        @Nullable Request later) {
+    public static final Backlog EMPTY = new Backlog(List.of(), null, null, null, null);
+
     private static final int CHANGES_MAX = 1000;
 
-    private final List<Step> steps = new ArrayList<>();
-    /** The configuration after the last step; null while there are no steps. */
-    private @Nullable TargetSnapshot newest;
-    /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
-    private @Nullable Revision forgotten;
+    /** A request for the whole configuration. {@link Waiting} explains its parts. */
+    public record Request(@Nullable Principal requester, boolean isForced, boolean isLast, boolean isRefused) {
+        /** A user's request covers one of the server. */
+        private static @Nullable Request merged(@Nullable Request earlier, @Nullable Request later) {
+            return later == null || (earlier != null && later.requester == null) ? earlier : later;
+        }
 
-    /** How often the whole configuration was asked for. */
-    private long asked;
-    /** The value of {@link #asked} at the last {@link #waiting}, and at the last confirmation. */
-    private long seen;
-
-    private long answered;
-
-    /** This user has made the last request, at the value {@code requested} of {@link #asked}. */
-    private @Nullable Principal requester;
-
-    private long requested;
-
-    /** This is the last request of a user that the backend has refused. */
-    private long refused;
-
-    private boolean isForced;
-    private boolean isRequestLast;
-
-    private boolean signalled;
-    private boolean closed;
+        /** A refused request is tried again only until the next change, which it must not block. */
+        private static @Nullable Request afterChange(@Nullable Request request) {
+            return request == null || request.isRefused
+                    ? null
+                    : new Request(request.requester, request.isForced, false, false);
+        }
+    }
 
     /**
      * One change, without its trees and its content, of which many would fill the heap while a backend is away.
@@ -110,10 +108,6 @@ public final class Backlog {
      * The revisions of which something is known to be left at {@code sent}: later changes did not overwrite all of them. Of what came before
      * a change whose paths are not here, that is not known.
      */
-    public synchronized List<Revision> carriedBy(Revision sent) {
-        return carriedBy(sent, List.copyOf(steps));
-    }
-
     public static List<Revision> carriedBy(Revision sent, List<Step> steps) {
         List<Revision> carried = new ArrayList<>();
         Set<Path> later = new HashSet<>();
@@ -130,92 +124,56 @@ public final class Backlog {
         return carried;
     }
 
-    public synchronized void add(Change change) {
-        answered = Math.max(answered, refused);
-        isRequestLast = false;
-        newest = change.view().snapshot();
-        if (steps.size() < CHANGES_MAX) {
-            List<Path> touched = change.edits().stream().map(Edit::path).toList();
-            steps.add(new Step(newest.revision(), change.transaction(), touched));
-        } else {
-            forgotten = newest.revision();
-        }
-        signal();
+    /** Adds a committed change, which leads to {@code after}. */
+    public Backlog add(Step step, TargetSnapshot after) {
+        boolean hasRoom = steps.size() < CHANGES_MAX;
+        return new Backlog(
+                hasRoom ? ImmutableList.<Step>builder().addAll(steps).add(step).build() : steps,
+                after,
+                hasRoom ? forgotten : step.revision(),
+                Request.afterChange(taken),
+                Request.afterChange(later));
     }
 
-    /** The paths of the changes up to {@code newest} are unknown. */
-    public synchronized void missed(Revision newest) {
-        forgotten = forgotten == null || forgotten.compareTo(newest) < 0 ? newest : forgotten;
+    /** The paths of the changes up to a revision are unknown. */
+    public Backlog missed(Revision last) {
+        return forgotten != null && forgotten.compareTo(last) >= 0 ? this : new Backlog(steps, newest, last, taken, later);
     }
 
-    /** Requests that the backend gets the whole configuration. */
-    public synchronized void correct() {
-        asked++;
-        signal();
+    /** Requests that the backend gets the whole configuration. The user is null for the drift policy. */
+    public Backlog correct(@Nullable Principal user, boolean mayDeleteMost) {
+        var request = new Request(user, mayDeleteMost, user != null, false);
+        return new Backlog(steps, newest, forgotten, taken, Request.merged(later, request));
     }
 
-    /** Requests a correction for a user. */
-    public synchronized void correct(Principal user, boolean mayDeleteMost) {
-        isForced = mayDeleteMost;
-        isRequestLast = true;
-        correct();
-        requester = user;
-        requested = asked;
+    /** Begins a round. Its confirmation answers the requests up to here. */
+    public Backlog take() {
+        return later == null ? this : new Backlog(steps, newest, forgotten, Request.merged(taken, later), null);
     }
 
-    public synchronized void signal() {
-        signalled = true;
-        notifyAll();
+    /** The work of the round that {@link #take} has begun. */
+    public Waiting waiting() {
+        return taken == null
+                ? new Waiting(steps, newest, forgotten != null, false, null)
+                : new Waiting(steps, newest, forgotten != null, true, taken.requester, taken.isForced, taken.isLast);
     }
 
-    public synchronized void close() {
-        closed = true;
-        notifyAll();
-    }
-
-    public synchronized boolean isClosed() {
-        return closed;
-    }
-
-    public synchronized Waiting waiting() {
-        seen = asked;
-        return new Waiting(
-                List.copyOf(steps),
-                newest,
-                forgotten != null,
-                asked > answered,
-                requested > answered ? requester : null,
-                isForced,
-                requested > answered && isRequestLast);
-    }
-
-    /** The backend has refused what was sent. A user's correction in it is tried again only until the next change, which it must not block. */
-    public synchronized void refused() {
-        refused = requested <= seen ? requested : refused;
+    /** The backend has refused the round. */
+    public Backlog refused() {
+        return taken == null || taken.requester == null
+                ? this
+                : new Backlog(steps, newest, forgotten, new Request(taken.requester, taken.isForced, taken.isLast, true), later);
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */
-    public synchronized void resent() {
-        answered = seen;
+    public Backlog resent() {
+        return new Backlog(steps, newest, forgotten, null, later);
     }
 
-    /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
-    public synchronized void confirmed(Revision revision) {
-        answered = seen;
-        steps.removeIf(step -> step.revision().compareTo(revision) <= 0);
-        newest = steps.isEmpty() ? null : newest;
-        if (forgotten != null && forgotten.compareTo(revision) <= 0) {
-            forgotten = null;
-        }
-    }
-
-    /** Returns after a signal, or after {@code millis}; false when closed. */
-    @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
-    public synchronized boolean await(long millis) throws InterruptedException {
-        if (!signalled && !closed) {
-            wait(millis);
-        }
-        signalled = false;
-        return !closed;
+    /** Drops every change up to a confirmed revision, and the request that the round has taken. */
+    public Backlog confirmed(Revision revision) {
+        List<Step> rest = steps.stream().filter(step -> step.revision().compareTo(revision) > 0).toList();
+        boolean isStillForgotten = forgotten != null && forgotten.compareTo(revision) > 0;
+        return new Backlog(rest, rest.isEmpty() ? null : newest, isStillForgotten ? forgotten : null, null, later);
     }
 }

@@ -55,9 +55,6 @@ public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSt
 
     /** Whether the backend has confirmed this revision before. */
     public boolean isRepeated(BackendContext context) {
-        return context.sent()
-                .confirmed()
-                .filter(last -> last.revision().equals(to.revision()))
-                .isPresent();
+        return context.sent().isConfirmed(to);
     }
 }

@@ -21,14 +21,15 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One backend's settings and state, with the server's services that its reconciler and its drift check use. */
 public record BackendContext(
         BackendId id,
         TargetSettings settings,
         ConnectionSettings connection,
-        SentRevisions sent,
-        LateSets lateSets,
+        SentLease lease,
+        Supplier<LateSets> lateSets,
         Targets targets,
         Results results,
         StateReport report,
@@ -42,6 +43,10 @@ public record BackendContext(
         BackendRecords records,
         Overwritten overwritten,
         BiPredicate<TargetId, Path> environment) {
+    public SentRevisions sent() {
+        return lease.sent();
+    }
+
     public ManagementPolicy policy() {
         return ManagementPolicy.of(connection);
     }
@@ -54,7 +59,7 @@ public record BackendContext(
         return new DeliveryState(
                 id,
                 policy(),
-                sent.with(lateSets, now),
+                sent().with(lateSets.get(), now),
                 new StoredHistory(this),
                 records,
                 claims,
@@ -70,7 +75,7 @@ public record BackendContext(
     public boolean hasChangesWaiting() {
         Optional<Revision> intended =
                 targets.findLoaded(id.target()).map(view -> view.snapshot().revision());
-        return !intended.equals(sent.confirmed().map(TargetSnapshot::revision));
+        return !intended.equals(sent().confirmed().map(TargetSnapshot::revision));
     }
 
     /** Whether a configuration's model comes with the server. */

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.records;
 
 import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.ResultStore;
 import dev.trimtab.core.log.Skipped;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class Results implements Controller {
+public final class Results implements Controller, Leadership {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
 
@@ -111,16 +112,24 @@ public final class Results implements Controller {
     }
 
     /** A deposed leader sends nothing. Fails as the store does. */
+    @Override
     public void confirmLeadership() {
         store.confirmLeadership();
     }
 
     /** The same when something has been sent. A backend that fences a deposed leader has refused no change. */
-    public void requireLeadership() throws BackendUnavailableException {
-        try {
-            store.confirmLeadership();
-        } catch (FailureException _) {
+    public static void requireLeadership(Leadership leadership) throws BackendUnavailableException {
+        if (!isLeader(leadership)) {
             throw new BackendUnavailableException(NO_STORE);
+        }
+    }
+
+    public static boolean isLeader(Leadership leadership) {
+        try {
+            leadership.confirmLeadership();
+            return true;
+        } catch (FailureException _) {
+            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -29,7 +30,7 @@ public final class SentRevisionsByBackend {
     private final Map<BackendId, Set<Revision>> revisions;
     private final Map<TargetId, List<BackendId>> backends;
     private final Map<BackendId, Map<Revision, TargetSnapshot>> replayed = new HashMap<>();
-    private final Map<BackendId, SentRevisions> held = new HashMap<>();
+    private final Map<BackendId, SentLease> held = new HashMap<>();
 
     public SentRevisionsByBackend(ResultStore store, Targets targets) {
         this.store = store;
@@ -62,10 +63,10 @@ public final class SentRevisionsByBackend {
                 .forEach(backend -> requireNonNull(held.remove(backend)).handOver());
     }
 
-    /** The revisions for a new reconciler; its predecessor can no longer send. */
-    public synchronized SentRevisions take(BackendId backend) {
-        SentRevisions before = held.get(backend);
-        SentRevisions now = before == null ? new SentRevisions(backend, store, snapshots(backend)) : before.handOver();
+    /** The lease for a new controller; its predecessor can no longer send. */
+    public synchronized SentLease take(BackendId backend) {
+        SentLease before = held.get(backend);
+        SentLease now = before == null ? new SentLease(backend, store, stored(backend)) : before.handOver();
         held.put(backend, now);
         return now;
     }
@@ -74,7 +75,7 @@ public final class SentRevisionsByBackend {
     public synchronized Collection<TargetSnapshot> all() {
         Map<Map.Entry<TargetId, Revision>, TargetSnapshot> all = new LinkedHashMap<>();
         Stream.concat(
-                        held.values().stream().flatMap(one -> one.originals().stream()),
+                        held.values().stream().map(SentLease::sent).flatMap(one -> one.snapshots().stream().map(one::original)),
                         replayed.values().stream().flatMap(found -> found.values().stream()))
                 .forEach(snapshot -> all.putIfAbsent(Map.entry(snapshot.target(), snapshot.revision()), snapshot));
         return List.copyOf(all.values());
@@ -83,12 +84,12 @@ public final class SentRevisionsByBackend {
     /** As {@link #all}, with repetitions, and as the backends got them. */
     public synchronized Stream<TargetSnapshot> sent() {
         return Stream.concat(
-                List.copyOf(held.values()).stream().flatMap(one -> one.snapshots().stream()),
+                List.copyOf(held.values()).stream().flatMap(one -> one.sent().snapshots().stream()),
                 replayed.values().stream().flatMap(found -> found.values().stream()).toList().stream());
     }
 
-    private Collection<TargetSnapshot> snapshots(BackendId backend) {
+    private SentRevisions stored(BackendId backend) {
         Map<Revision, TargetSnapshot> found = replayed.remove(backend);
-        return found == null ? Set.of() : found.values();
+        return SentRevisions.of(found == null ? Set.of() : found.values(), store.applied(backend).map(TargetResult::revision).orElse(null));
     }
 }

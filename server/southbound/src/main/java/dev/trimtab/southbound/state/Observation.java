@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,7 @@ public final class Observation {
     private final LoadedModel model;
     private final Targets targets;
     private final StateReport report;
+    private final Consumer<List<SystemHealth>> onSystems;
     private final InstantSource clock;
     private final Telemetry telemetry;
     private final boolean followsState;
@@ -46,6 +48,7 @@ public final class Observation {
             LoadedModel model,
             Targets targets,
             StateReport report,
+            Consumer<List<SystemHealth>> onSystems,
             InstantSource clock,
             Telemetry telemetry,
             boolean followsState) {
@@ -53,6 +56,7 @@ public final class Observation {
         this.model = model;
         this.targets = targets;
         this.report = report;
+        this.onSystems = onSystems;
         this.clock = clock;
         this.telemetry = telemetry;
         this.followsState = followsState;
@@ -132,12 +136,12 @@ public final class Observation {
                                 backend,
                                 now,
                                 SystemsBehind.SYSTEMS,
-                                () -> new SystemsBehind(report::systems),
+                                () -> new SystemsBehind(onSystems),
                                 telemetry.pacer().turn(),
                                 _ -> {})
                         .begin();
             } else {
-                report.systems(List.of());
+                onSystems.accept(List.of());
             }
             return true;
         } catch (BackendUnavailableException e) {

@@ -6,14 +6,9 @@ import com.google.common.base.Ascii;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.LeftBehind;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,68 +31,87 @@ public final class StateReport {
 
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
-    private static final Duration SETTLING = Duration.ofSeconds(30);
     private static final int DIFFERENCES_MAX = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TargetState target;
     private final String backend;
-    private final InstantSource clock;
     private final Path state;
     private final UnaryOperator<String> masked;
     private boolean ended;
-    private @Nullable Revision intended;
-    private Revision committed = Revision.NONE;
-    private Revision applied = Revision.NONE;
-    private volatile boolean connected;
-    private volatile Instant differed = Instant.MIN;
-    /** The backend's own state of synchronization. */
-    private String sync = "pending";
 
-    private String progress = "";
+    /** The leaves of the loop as they were last published; null before the first time. */
+    private @Nullable ShownState shown;
 
-    /** Whether the last request that has ended has failed. A retry, or a new connection, is no evidence that the backend works again. */
-    private boolean isFailing;
-
-    private List<SystemHealth> systems = List.of();
     private List<String> setAside = List.of();
 
     /** The leaves that {@link #note} has set. */
     private final Map<String, String> notes = new HashMap<>();
 
-    /** How many the last comparison found. */
-    private int differences;
-    /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
-    private String unverified = "";
-
-    private Cause doubt = Cause.OTHER;
-    /** Counts the reasons for doubt. */
-    private long doubts;
-
-    private long rounds;
-    /** Whether a Set that got no answer may still overwrite something. */
-    private boolean awaitsLateSet;
-
     private final SequencedMap<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
     /** @param masked takes the secrets out of a text */
-    public StateReport(TargetState target, String backend, InstantSource clock, UnaryOperator<String> masked) {
+    public StateReport(TargetState target, String backend, UnaryOperator<String> masked) {
         this.masked = masked;
         this.target = target;
         this.backend = backend;
-        this.clock = clock;
         this.state = target.of(backend);
     }
 
-    public synchronized void term(long term) {
-        intended = null;
-        put(leaf("term", Long.toString(term)), leaf("connection", "connecting"), sync("pending"));
+    public void term(long term) {
+        put(leaf("term", Long.toString(term)));
+    }
+
+    /** Publishes the leaves of the loop that have changed, in one step. */
+    public synchronized void show(ShownState now) {
+        ShownState before = shown;
+        if (now.equals(before)) {
+            return;
+        }
+        shown = now;
+        List<Edit> edits = new ArrayList<>(systems(before == null ? List.of() : before.systems(), now.systems()));
+        Map<String, Object> earlier = before == null ? Map.of() : leaves(before);
+        leaves(now).forEach((name, value) -> {
+            if (!value.equals(earlier.get(name))) {
+                edits.add(new Edit.Put(state.child(name), json(value), null));
+            }
+        });
+        ShownState.Problem problem = now.problem();
+        if (problem != null && (before == null || !problem.equals(before.problem()))) {
+            edits.add(leaf("cause", problem.cause().word()));
+            edits.add(leaf("last-error", Ascii.truncate(masked(problem.text()), ERROR_MAX, "")));
+        } else if (problem == null && (before == null || before.problem() != null)) {
+            edits.add(new Edit.Delete(state.child("last-error"), "\"\""));
+            edits.add(new Edit.Delete(state.child("cause"), "\"\""));
+        }
+        if (!now.isConnected()) {
+            edits.addAll(noted("subscription-error", ""));
+        }
+        report(edits);
+    }
+
+    private static Map<String, Object> leaves(ShownState shown) {
+        Map<String, Object> leaves = new HashMap<>();
+        leaves.put("connection", shown.isConnected() ? "connected" : "connecting");
+        leaves.put("sync", shown.sync());
+        Optional.ofNullable(shown.intended()).ifPresent(one -> leaves.put("intended-revision", one.toString()));
+        Optional.ofNullable(shown.applied()).ifPresent(one -> leaves.put("applied-revision", one.toString()));
+        Optional.ofNullable(shown.contact()).ifPresent(time -> leaves.put("last-contact", time.toString()));
+        ShownState.Comparison last = shown.comparison();
+        if (last != null) {
+            Map<String, Object> drift = new TreeMap<>(Map.of("checked", last.checked().toString(), "differences", last.differences()));
+            if (last.additions() > 0) {
+                drift.put("additions", last.additions());
+            }
+            leaves.put("drift", drift);
+        }
+        return leaves;
     }
 
     /** Takes back what was found out with settings that count no more. The next report knows nothing of it, and would leave it there. */
     public synchronized void withdraw() {
         List<Edit> edits = new ArrayList<>();
-        systems.forEach(system -> edits.add(new Edit.Delete(entry(system), "{}")));
+        edits.addAll(systems(shown == null ? List.of() : shown.systems(), List.of()));
         edits.add(new Edit.Delete(state.child("drift"), "{}"));
         edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
         edits.add(new Edit.Delete(state.child("set-aside"), "[]"));
@@ -115,82 +129,6 @@ public final class StateReport {
     /** Reports nothing any more: a reconciler that is still busy does not speak for the one that follows it. */
     public synchronized void end() {
         ended = true;
-    }
-
-    public synchronized void intended(Revision revision) {
-        if (!revision.equals(intended)) {
-            intended = revision;
-            put(leaf("intended-revision", revision.toString()));
-        }
-    }
-
-    /**
-     * There is no connection.
-     *
-     * @param problem why; empty where that is not known
-     */
-    public synchronized void disconnected(String problem) {
-        connected = false;
-        subscriptionError("");
-        if (!problem.isEmpty()) {
-            problem(problem);
-        }
-        put(leaf("connection", "connecting"), sync("unreachable"));
-    }
-
-    public void connected() {
-        connected = true;
-        put(leaf("connection", "connected"));
-    }
-
-    /** Nothing says "in sync" until the backend has confirmed this revision, however long its reconciler waits. */
-    public synchronized void committed(Revision revision) {
-        boolean wasBehind = isBehind();
-        committed = revision;
-        if (!wasBehind && isBehind() && sync.equals("in-sync")) {
-            put(sync(sync));
-        }
-    }
-
-    private boolean isBehind() {
-        return applied.compareTo(committed) < 0;
-    }
-
-    /** Counts the rounds of delivery that have begun; negative while one may be writing. */
-    public synchronized long rounds() {
-        return sync.equals("pending") ? -1 : rounds;
-    }
-
-    public synchronized void pending() {
-        rounds++;
-        put(sync(isFailing ? "unreachable" : "pending"));
-    }
-
-    /**
-     * The backend has confirmed a revision.
-     *
-     * @param isThreatened whether a Set that got no answer may still overwrite something of it
-     */
-    public synchronized void applied(Revision revision, boolean isThreatened) {
-        isFailing = false;
-        applied = revision;
-        awaitsLateSet = isThreatened;
-        List<Edit> edits = new ArrayList<>();
-        edits.addAll(doubt());
-        edits.add(sync("in-sync"));
-        edits.add(leaf("applied-revision", revision.toString()));
-        edits.add(contact());
-        report(edits);
-    }
-
-    /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
-    public synchronized void unverified(Cause cause, String reason) {
-        doubt = cause;
-        doubts++;
-        unverified = reason;
-        if (sync.equals("in-sync")) {
-            put(doubt(), sync(sync));
-        }
     }
 
     /** The reason for doubt about some nodes. It has no keys, since the state is also for those who may not read them. */
@@ -213,34 +151,6 @@ public final class StateReport {
         return nodes.size() > LISTED_MAX ? first + " and " + (nodes.size() - LISTED_MAX) + " more" : first;
     }
 
-    /** A device has shown something else than it had just confirmed. */
-    public void differed() {
-        differed = clock.instant();
-    }
-
-    /** Whether that was so recent that the device may still show what it had before. */
-    public boolean hasJustDiffered() {
-        return clock.instant().minus(SETTLING).isBefore(differed);
-    }
-
-    /** Returns the count that {@link #drift} needs. Ask for it before a comparison begins. */
-    public synchronized long doubts() {
-        return doubts;
-    }
-
-    private List<Edit> doubt() {
-        if (awaitsLateSet) {
-            return error(
-                    Cause.UNCOMPARED,
-                    "an earlier Set got no answer and may still arrive; if it does, what it touched is sent again");
-        }
-        return unverified.isEmpty()
-                ? List.of(
-                        new Edit.Delete(state.child("last-error"), "\"\""),
-                        new Edit.Delete(state.child("cause"), "\"\""))
-                : error(doubt, unverified);
-    }
-
     /** Whether an adapter does not send something that is configured. */
     void partlyInEffect(boolean isPartly) {
         Path leaf = state.child("partly-in-effect");
@@ -261,18 +171,6 @@ public final class StateReport {
 
     public void observeOnly() {
         put(new Edit.Put(state.child("observe-only"), "true", null));
-    }
-
-    /** A read of an observed device has ended. Nothing is pending there, so its drift and doubt decide the state. */
-    public synchronized void observed(String problem) {
-        if (connected) {
-            isFailing = false;
-            put(
-                    !problem.isEmpty()
-                            ? error(Cause.OTHER, problem)
-                            : differences > 0 && unverified.isEmpty() ? List.of() : doubt(),
-                    sync("in-sync"));
-        }
     }
 
     /** The nodes of the model that the import of an observed device skips. */
@@ -327,8 +225,10 @@ public final class StateReport {
     }
 
     /** Whether the backend gets the term with each change. */
-    public void arbitration(boolean isUsed) {
-        put(new Edit.Put(state.child("master-arbitration"), json(isUsed), null));
+    public synchronized void arbitration(boolean isUsed) {
+        if (!json(isUsed).equals(notes.put("master-arbitration", json(isUsed)))) {
+            put(new Edit.Put(state.child("master-arbitration"), json(isUsed), null));
+        }
     }
 
     /** The entries that were deleted here and are still on the backend, the oldest first. */
@@ -358,45 +258,6 @@ public final class StateReport {
                                 null));
     }
 
-    /** The backend gets nothing. */
-    public synchronized void held(Cause cause, String reason) {
-        isFailing = false;
-        put(error(cause, reason), sync("held"));
-    }
-
-    public synchronized void refused(String reason) {
-        isFailing = false;
-        put(error(Cause.OTHER, reason), sync("refused"), contact());
-    }
-
-    /** A refused change is about to be sent again. */
-    public synchronized void retrying() {
-        if (hasRefused()) {
-            pending();
-        }
-    }
-
-    public synchronized boolean hasRefused() {
-        return sync.equals("refused");
-    }
-
-    /** The backend is still at work on a change. */
-    public synchronized void unfinished(String howFar) {
-        isFailing = false;
-        put(error(Cause.OTHER, howFar), sync("pending"), contact());
-        progress = howFar;
-    }
-
-    /** The backend's last progress message on an unfinished change; empty if there is none. */
-    public synchronized String progress() {
-        return progress;
-    }
-
-    public synchronized void unreachable(String reason) {
-        isFailing = true;
-        put(error(Cause.OTHER, reason), sync("unreachable"));
-    }
-
     /** The differences between the model and the backend's modules. */
     void modules(List<String> differences) {
         List<Edit> edits = new ArrayList<>();
@@ -408,12 +269,12 @@ public final class StateReport {
         report(edits);
     }
 
-    /** How the systems behind the backend are; none for a backend that is the system itself. */
-    synchronized void systems(List<SystemHealth> now) {
+    /** The edits from one report of an adapter's systems to the next. */
+    private List<Edit> systems(List<SystemHealth> earlier, List<SystemHealth> now) {
         List<Edit> edits = new ArrayList<>();
-        Set<SystemHealth> before = new HashSet<>(systems);
+        Set<SystemHealth> before = new HashSet<>(earlier);
         Set<SystemHealth> after = new HashSet<>(now);
-        for (SystemHealth system : systems) {
+        for (SystemHealth system : earlier) {
             if (!after.contains(system)) {
                 edits.add(new Edit.Delete(entry(system), "{}"));
             }
@@ -432,112 +293,11 @@ public final class StateReport {
                 edits.add(new Edit.Put(entry(system), json(leaves), null));
             }
         }
-        systems = List.copyOf(now);
-        edits.add(sync(sync));
-        report(edits);
-    }
-
-    /** The names of the systems behind the backend that are not known to have what was intended. */
-    public synchronized List<String> systemsNotInSync() {
-        return systems.stream()
-                .filter(system -> system.status() != SystemHealth.Status.IN_SYNC)
-                .map(SystemHealth::name)
-                .toList();
-    }
-
-    public synchronized List<String> systems() {
-        return systems.stream().map(SystemHealth::name).toList();
-    }
-
-    /** The systems in whose place another one answers. */
-    public synchronized List<String> heldSystems() {
-        return systems.stream()
-                .filter(SystemHealth::isAnother)
-                .map(SystemHealth::name)
-                .toList();
-    }
-
-    public synchronized Optional<String> otherTarget(String system) {
-        return systems.stream()
-                .filter(one -> one.name().equals(system) && !one.otherTarget().isEmpty())
-                .map(SystemHealth::otherTarget)
-                .findFirst();
-    }
-
-    /** Whether a system behind the backend cannot be asked what it holds. */
-    public synchronized boolean hasUnverifiableSystem() {
-        return systems.stream().anyMatch(system -> system.status() == SystemHealth.Status.NOT_VERIFIED);
+        return edits;
     }
 
     private Path entry(SystemHealth system) {
         return state.child(new PathElement("system", Map.of("name", system.name())));
-    }
-
-    /** Nothing says "in sync" while a system behind the backend is not, or differs from the configuration. */
-    private synchronized Edit sync(String ofBackend) {
-        sync = ofBackend;
-        progress = ofBackend.equals("pending") ? progress : "";
-        boolean isHeld = !ofBackend.equals("refused") && systems.stream().anyMatch(SystemHealth::isAnother);
-        return leaf("sync", isHeld ? "held" : ofBackend.equals("in-sync") ? confirmed() : ofBackend);
-    }
-
-    private String confirmed() {
-        SystemHealth.Status worst = systems.stream()
-                .map(SystemHealth::status)
-                .max(Comparator.naturalOrder())
-                .orElse(SystemHealth.Status.IN_SYNC);
-        return switch (worst) {
-            case IN_SYNC, NOT_VERIFIED -> {
-                if (differences > 0) {
-                    yield "drifted";
-                }
-                yield awaitsLateSet || !unverified.isEmpty() || worst == SystemHealth.Status.NOT_VERIFIED
-                        ? "not-verified"
-                        : isBehind() ? "pending" : "in-sync";
-            }
-            case WAITING -> "pending";
-            case REFUSED, UNREACHABLE -> worst.text();
-        };
-    }
-
-    /**
-     * The backend was compared with what it was given.
-     *
-     * @param additions how many nodes others have added, where that is no drift
-     * @param doubtsBefore what {@link #doubts} answered when the comparison began
-     */
-    public synchronized void drift(int found, int additions, long doubtsBefore) {
-        differences = found;
-        if (doubts == doubtsBefore && !unverified.isEmpty()) {
-            unverified = "";
-            if (sync.equals("in-sync")) {
-                put(doubt());
-            }
-        }
-        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        Map<String, Object> drift = new TreeMap<>(Map.of("checked", now.toString(), "differences", found));
-        if (additions > 0) {
-            drift.put("additions", additions);
-        }
-        put(new Edit.Put(state.child("drift"), json(drift), null), sync(sync), contact());
-    }
-
-    /** Whether the last comparison found differences. */
-    public synchronized boolean differs() {
-        return differences > 0;
-    }
-
-    public void problem(String reason) {
-        problem(Cause.OTHER, reason);
-    }
-
-    public void problem(Cause cause, String reason) {
-        put(error(cause, reason));
-    }
-
-    /** Whether there is a connection to the backend. */
-    public boolean isConnected() {
-        return connected;
     }
 
     /** A text without the target's secrets. */
@@ -545,20 +305,8 @@ public final class StateReport {
         return masked.apply(text);
     }
 
-    private List<Edit> error(Cause cause, String text) {
-        String reason = masked(text);
-        return List.of(
-                leaf("cause", cause.word()),
-                leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));
-    }
-
-    private Edit contact() {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        return leaf("last-contact", now.toString());
-    }
-
-    private void put(List<Edit> error, Edit... more) {
-        report(Stream.concat(error.stream(), Stream.of(more)).toList());
+    private void put(List<Edit> some, Edit... more) {
+        report(Stream.concat(some.stream(), Stream.of(more)).toList());
     }
 
     private void put(Edit... edits) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param alarms the leaves of each entry of that list
  * @param otherTarget whose system answers in its place; empty for none. It is not published
  */
-record SystemHealth(
+public record SystemHealth(
         String name,
         Status status,
         Map<String, String> leaves,
@@ -33,7 +33,7 @@ record SystemHealth(
     private static final int ALARM_TEXT_MAX = 1024;
 
     /** The statuses are ordered from the best to the worst. */
-    enum Status {
+    public enum Status {
         IN_SYNC("in-sync"),
         NOT_VERIFIED("not-verified"),
         WAITING("waiting"),
@@ -47,7 +47,7 @@ record SystemHealth(
         }
 
         /** Returns the status as the model writes it. */
-        String text() {
+        public String text() {
             return text;
         }
 
@@ -62,7 +62,7 @@ record SystemHealth(
         }
     }
 
-    SystemHealth {
+    public SystemHealth {
         leaves = Map.copyOf(leaves);
         leftBehind = leftBehind.stream().distinct().limit(LEFT_BEHIND_MAX).toList();
     }
@@ -81,7 +81,7 @@ record SystemHealth(
     }
 
     /** Whether another system answers in its place. */
-    boolean isAnother() {
+    public boolean isAnother() {
         return Cause.ANOTHER.word().equals(leaves.get("cause"));
     }
 

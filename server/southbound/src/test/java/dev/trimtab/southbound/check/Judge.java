@@ -114,7 +114,7 @@ public final class Judge {
                 "7 a device gets what was meant for another",
                 String.valueOf(other));
         require(
-                (other != null) == scene.state().message().startsWith("another device"),
+                (other != null) == scene.state().message().matches("held since.*another (target's )?device.*"),
                 "7 a device is taken for the wrong one",
                 scene.state().toString());
     }

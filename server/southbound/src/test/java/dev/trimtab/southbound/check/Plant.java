@@ -1,7 +1,11 @@
 package dev.trimtab.southbound.check;
 
 import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.loop.BackendLoop;
+import dev.trimtab.southbound.loop.BackendState;
+import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.records.BackendHistory;
+import java.time.Instant;
 
 /** The seams at which a {@link PlantedFault} makes the server look wrong. Each method leaves things as they are by default. */
 public interface Plant {
@@ -25,6 +29,11 @@ public interface Plant {
     /** Whether the store keeps a record. */
     default boolean stores(String key) {
         return true;
+    }
+
+    /** One step of the loop. */
+    default BackendLoop.Step stepped(BackendState state, Event event, Instant now) {
+        return BackendLoop.step(state, event, now);
     }
 
     default Told told(Told told) {

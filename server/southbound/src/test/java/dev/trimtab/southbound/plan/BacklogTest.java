@@ -58,10 +58,10 @@ class BacklogTest {
     void forgetsWhatIsConfirmed() {
         Backlog backlog = backlog(2);
 
-        backlog.confirmed(revision(0));
+        backlog = backlog.confirmed(revision(0));
         assertThat(backlog.waiting()).isEqualTo(new Backlog.Waiting(List.of(step(1)), snapshot(1), false, false, null));
 
-        backlog.confirmed(revision(1));
+        backlog = backlog.confirmed(revision(1));
         assertThat(backlog.waiting()).isEqualTo(new Backlog.Waiting(List.of(), null, false, false, null));
     }
 
@@ -71,9 +71,9 @@ class BacklogTest {
 
         assertThat(backlog.waiting().steps()).hasSize(1000);
         assertThat(backlog.waiting().newest()).isEqualTo(snapshot(CHANGES - 1));
-        backlog.confirmed(revision(CHANGES - 2));
+        backlog = backlog.confirmed(revision(CHANGES - 2));
         assertThat(backlog.waiting().incomplete()).isTrue();
-        backlog.confirmed(revision(CHANGES - 1));
+        backlog = backlog.confirmed(revision(CHANGES - 1));
         assertThat(backlog.waiting()).isEqualTo(new Backlog.Waiting(List.of(), null, false, false, null));
     }
 
@@ -81,7 +81,7 @@ class BacklogTest {
     void changeThatCameWhileTheReconcilerBeganASessionStillWaits() {
         Backlog backlog = backlog(3);
 
-        backlog.missed(revision(1)); // what the reconciler saw before the third change came
+        backlog = backlog.missed(revision(1)); // what the reconciler saw before the third change came
 
         assertThat(backlog.waiting().newest()).isEqualTo(snapshot(2));
     }
@@ -91,18 +91,20 @@ class BacklogTest {
         Backlog backlog = backlog(1);
         assertThat(backlog.waiting().whole()).isFalse();
 
-        backlog.correct();
-        backlog.confirmed(revision(0));
+        backlog = backlog.correct(null, false);
+        backlog = backlog.confirmed(revision(0)).take();
 
         assertThat(backlog.waiting().whole()).isTrue();
-        backlog.confirmed(revision(0));
+        backlog = backlog.confirmed(revision(0)).take();
         assertThat(backlog.waiting().whole()).isFalse();
     }
 
     /** The first changes. */
     private Backlog backlog(int count) {
-        var backlog = new Backlog();
-        changes.subList(0, count).forEach(backlog::add);
+        Backlog backlog = Backlog.EMPTY;
+        for (int i = 0; i < count; i++) {
+            backlog = backlog.add(step(i), snapshot(i));
+        }
         return backlog;
     }
 

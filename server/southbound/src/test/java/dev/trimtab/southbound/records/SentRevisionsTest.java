@@ -19,68 +19,48 @@ class SentRevisionsTest {
     private static final TargetId SHOP = new TargetId("shop");
     private static final ServedModel MODEL = TestModels.all().require(new ModelId("shop", "1.0.0"));
 
-    private final ConfigStore store = ConfigStore.inMemory();
-    private final SentRevisions held = new SentRevisions(BackendId.of(SHOP), store, List.of(snapshot(1)));
-
-    @Test
-    void whatIsSentIsNotedBeforeAndARefusalTakesTheNoteBack() {
-        assertThat(held.sending(snapshot(2))).isTrue();
-        assertThat(store.heldOfTargets().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
-
-        held.refused();
-
-        assertThat(store.heldOfTargets().get(SHOP)).containsExactly(new Revision(1));
-        assertThat(held.snapshots()).extracting(TargetSnapshot::revision).containsExactly(new Revision(1));
-    }
-
-    @Test
-    void refusalOfASecondTryDoesNotProveThatTheFirstOneDidNotArrive() {
-        held.sending(snapshot(2));
-        held.sending(snapshot(2));
-
-        held.refused();
-
-        assertThat(store.heldOfTargets().get(SHOP)).containsExactlyInAnyOrder(new Revision(1), new Revision(2));
-    }
+    private SentRevisions sent = SentRevisions.of(List.of(snapshot(1)), new Revision(1));
 
     @Test
     void nothingNewIsSentWhileTooMuchIsNotAnswered() {
         for (int revision = 2; revision <= SentRevisions.SNAPSHOTS_MAX; revision++) {
-            held.sending(snapshot(revision));
+            sent = sent.sending(snapshot(revision));
         }
-        assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
+        assertThat(sent.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
 
-        held.sending(snapshot(SentRevisions.SNAPSHOTS_MAX + 1));
-        assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(SentRevisions.SNAPSHOTS_MAX + 1));
+        sent = sent.sending(snapshot(SentRevisions.SNAPSHOTS_MAX + 1));
+        assertThat(sent.next(snapshot(500)).revision()).isEqualTo(new Revision(SentRevisions.SNAPSHOTS_MAX + 1));
 
-        held.confirmed(snapshot(SentRevisions.SNAPSHOTS_MAX + 1));
-        assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
+        sent = sent.confirming(snapshot(SentRevisions.SNAPSHOTS_MAX + 1));
+        assertThat(sent.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
     }
 
     @Test
     void adapterGetsWhatIsNewHoweverMuchIsNotAnswered() {
         for (int revision = 2; revision <= 200; revision++) {
-            held.sendingToAdapter(snapshot(revision));
-            held.refused();
+            sent = sent.sendingToAdapter(snapshot(revision));
         }
 
-        assertThat(held.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
-        assertThat(store.heldOfTargets().get(SHOP))
+        assertThat(sent.next(snapshot(500)).revision()).isEqualTo(new Revision(500));
+        assertThat(sent.revisions())
                 .hasSize(SentRevisions.OF_ADAPTER_MAX)
                 .map(Revision::value)
                 .contains(1L, 2L, 199L, 200L);
     }
 
     @Test
-    void whoHandedOverSendsNothingMoreAndChangesNothing() {
-        held.sending(snapshot(2));
+    void leaseThatWasHandedOverStoresAndChangesNothing() {
+        ConfigStore store = ConfigStore.inMemory();
+        var lease = new SentLease(BackendId.of(SHOP), store, sent.sending(snapshot(2)));
+        lease.store(lease.sent().revisions());
 
-        SentRevisions next = held.handOver();
-        held.refused();
+        SentLease next = lease.handOver();
+        lease.update(sent);
+        lease.store(sent.revisions());
 
-        assertThat(held.sending(snapshot(3))).isFalse();
+        assertThat(lease.isOurs()).isFalse();
         assertThat(store.heldOfTargets()).containsEntry(SHOP, Set.of(new Revision(1), new Revision(2)));
-        assertThat(next.snapshots()).hasSize(2);
+        assertThat(next.sent().snapshots()).hasSize(2);
     }
 
     private static TargetSnapshot snapshot(long revision) {

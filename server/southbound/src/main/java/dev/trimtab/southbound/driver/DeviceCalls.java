@@ -1,0 +1,164 @@
+package dev.trimtab.southbound.driver;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.ReadBack;
+import dev.trimtab.southbound.apply.TimedCommits;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.RollbackTimer;
+import dev.trimtab.southbound.hold.DeviceRecognition;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.LastComparison;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Migrations;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reads and writes at a device for the loop's commands. They depend only on a {@link DeliveryState} and on the device, so the
+ * exhaustive check makes them too.
+ */
+public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
+    /** The hold of the device, and the other targets by the identity that it shows. */
+    public record Suspects(Hold hold, Function<String, DeviceRecognition.Others> others) {}
+
+    public DevicePlanner planner() {
+        return new DevicePlanner(state, new DeviceReads(state.id(), sender.backend()), term);
+    }
+
+    /** Compares the device, and finds out who it is if the hold needs to know. */
+    public Event.Check check(TargetSnapshot given, boolean isUnsent, @Nullable LastComparison last, Suspects suspects) {
+        return Event.Check.of(() -> {
+            long session = sender.backend().session();
+            String identity = sender.backend().identity();
+            DevicePlanner planner = planner();
+            Observed found = planner.observe(given, isUnsent, last);
+            if (!(found instanceof Observed.Compared compared && suspects.hold().needsAnswer(session))) {
+                return Event.Check.of(found);
+            }
+            DeviceRecognition.Answer answer = new DeviceRecognition(
+                            state, planner.reads(), suspects.hold().compare(identity), suspects.others().apply(identity))
+                    .of(given, compared);
+            requireSession(session);
+            return new Event.Check(found, new Hold.Asked(session, identity, answer), Coverage.NONE);
+        });
+    }
+
+    /**
+     * Asks who answers in a new session. A device without read-back is read only if there is a reason to doubt it.
+     *
+     * @param given null if the device has got nothing in the target's present model
+     * @param untrustedProxy null without a proxy, and otherwise as in {@link Event.Greeted}
+     */
+    public Event.Greeted greet(@Nullable TargetSnapshot given, Suspects suspects, @Nullable Supplier<String> untrustedProxy)
+            throws BackendUnavailableException {
+        long session = sender.backend().session();
+        String identity = sender.backend().identity();
+        boolean isRead = state.policy().readsBack() || untrustedProxy != null || suspects.hold().compare(identity).isNew();
+        Event.Check check = given == null || !isRead
+                ? null
+                : check(given, false, null, suspects)
+                        .covering(found -> Coverage.of(given, found, state.policy().isExclusive()));
+        return new Event.Greeted(
+                session,
+                identity,
+                check,
+                untrustedProxy == null ? "" : untrustedProxy.get(),
+                !state.records().deletions().paths().isEmpty());
+    }
+
+    public Event.Fenced fence(Event.Greeted greeted) {
+        try {
+            requireSession(greeted.session());
+            sender.fence(term);
+            return new Event.Fenced(greeted, true);
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return new Event.Fenced(greeted, false);
+        }
+    }
+
+    /** A new session may have another device at its end. */
+    void requireSession(long session) throws BackendUnavailableException {
+        if (sender.backend().session() != session) {
+            throw new BackendUnavailableException("the connection was lost");
+        }
+    }
+
+    /** See {@link TimedCommits#rolledBack}. */
+    public Map<Revision, List<Path>> rolledBack(Predicate<Revision> isUndone, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<TargetSnapshot> unconfirmed = state.sent().unconfirmed();
+        return unconfirmed.isEmpty() || sender.backend().rollbackTimer().isEmpty()
+                ? Map.of()
+                : TimedCommits.rolledBack(unconfirmed, isUndone, sender.backend(), intended);
+    }
+
+    public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)
+            throws BackendRefusedException, BackendUnavailableException {
+        Goal goal = command.goal();
+        DevicePlanner planner = planner();
+        Plan plan;
+        try {
+            plan = planner.plan(goal, changes, state.claimsOn(goal.to()), command.writesOldValues());
+        } catch (BackendRefusedException e) {
+            planner.reads().requireUnthrottled(); // the missing read may be the cause
+            throw e;
+        }
+        planner.reads().requireUnthrottled();
+        boolean isWrite = !plan.change().isEmpty();
+        boolean hadDoubts = isWrite && plan.places().stream().anyMatch(state.memory()::hasDoubtsAbout);
+        return new Attempt(goal, plan, changes, isWrite, hadDoubts, timer);
+    }
+
+    /** Sends one atomic change, and reads its places before and after. The timer is needed if the write has a deadline. */
+    public Event.OfRound write(Command.Write write, @Nullable RollbackTimer timer, InstantSource clock)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+        Plan plan = write.attempt().plan();
+        var readBack = new ReadBack(state, plan.reads());
+        ReadBack.Before before = readBack.before(plan);
+        plan.reads().requireUnthrottled();
+        requireSession(write.session());
+        Instant deadline = write.deadline();
+        return sender.send(
+                write,
+                planner().parts(plan),
+                deadline == null
+                        ? sender.backend()::set
+                        : part -> requireNonNull(timer).set(part, TimedCommits.timeLeft(clock.instant(), deadline)),
+                () -> readBack.after(plan, before));
+    }
+
+    /** Stores what a confirmed change has deleted and released. Returns why the device has to be compared before it gets more. */
+    public Optional<Hold.Reason> note(Attempt attempt, Evidence evidence) {
+        Plan plan = attempt.plan();
+        boolean isMigration = Migrations.isWaiting(state, attempt.to());
+        evidence.note(plan, state, attempt::changes);
+        if (plan.restoration().releasesExclusive(state, attempt.goal(), attempt::changes)) {
+            return Optional.of(Hold.Reason.UNDONE_IMPORT); // the next replacement would delete what was released
+        }
+        // The new model may see what an import skipped.
+        return Optional.of(Hold.Reason.MIGRATION).filter(_ -> isMigration && state.policy().deletesAdditions());
+    }
+}

@@ -1,0 +1,48 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One try to bring a backend to a goal, as planning has made it.
+ *
+ * @param changes those that lead to the goal; empty for an adapter
+ * @param isWrite whether there is anything to send. An adapter sometimes needs a change without operations
+ * @param isDoubtful whether the backend has to be compared afterwards, whatever it shows of the change
+ * @param timer null unless the device can roll a commit back by itself
+ */
+public record Attempt(
+        Goal goal, Plan plan, List<LoggedChange> changes, boolean isWrite, boolean isDoubtful, @Nullable Timer timer) {
+    /** @param deadline when the server undoes the goal's commit; null if that needs no confirmation, or has got it */
+    public record Timer(@Nullable Instant deadline) {}
+
+    public TargetSnapshot to() {
+        return goal.to();
+    }
+
+    /** The time at which the goal's commit is undone, if the device is to do that. */
+    @Nullable Instant deadline() {
+        return timer == null ? null : timer.deadline();
+    }
+
+    /** Whether one of the changes was a confirmed commit, and no later one undoes it. */
+    boolean hasTimedChange() {
+        return changes.stream()
+                .anyMatch(change -> change.lineage().isTimed()
+                        && changes.stream().noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
+    }
+
+    /** Whether a refusal of the old values that an undo restores would keep a later change from the backend. */
+    boolean oldValuesBlockLaterChange(BackendId backend) {
+        return plan.writesOldValues()
+                && changes.size() > 1
+                && !changes.getLast().lineage().isUndo()
+                && !changes.getLast().isImportAt(backend);
+    }
+}

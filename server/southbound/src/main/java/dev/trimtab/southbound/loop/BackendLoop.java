@@ -1,0 +1,75 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.SystemHealth;
+import java.time.Instant;
+import java.util.List;
+
+/** The state machine of one backend. docs/contributing/delivery.md has its picture. */
+public final class BackendLoop {
+    /** The next state, and the commands in their order. */
+    public record Step(BackendState state, List<Command> commands) {}
+
+    private BackendLoop() {}
+
+    /** A pure function. {@code now} is the time of the event. */
+    public static Step step(BackendState state, Event event, Instant now) {
+        var next = new Transition(state, now);
+        switch (event) {
+            case Event.OfRound result -> next.rounds.on(result);
+            case Event.OfComparison result -> next.comparisons.on(result);
+            case Event.Started(SentRevisions sent) -> {
+                next.sent = sent;
+                next.status.started();
+            }
+            case Event.Connecting(Hold stored, boolean isRestored, boolean hasGotChanges, boolean isBack) -> {
+                next.hold = stored;
+                next.changeHold(stored.begin(isRestored, hasGotChanges, isBack));
+                next.comparisons.start();
+                next.rounds.start();
+            }
+            case Event.Stopped() -> next.rounds.stop();
+            case Event.Committed(Backlog.Step change, TargetSnapshot after) -> {
+                if (!next.settings.isObserved()) {
+                    next.status.committed(change.revision());
+                }
+                next.backlog = next.backlog.add(change, after);
+                next.rounds.wake();
+            }
+            case Event.Missed(Revision last) -> {
+                next.backlog = next.backlog.missed(last);
+                next.rounds.wake();
+            }
+            case Event.Signalled() -> next.rounds.wake();
+            case Event.CorrectionRequested request -> {
+                next.hold = next.hold.stage() == Hold.Stage.STORED ? request.stored() : next.hold;
+                next.changeHold(next.hold.correct(request.freesValues()));
+                next.backlog = next.backlog.correct(request.user(), request.mayDeleteMost());
+                next.comparisons.correctionRequested();
+                next.rounds.wake();
+            }
+            case Event.ComparisonRequested(boolean appliesPolicy) ->
+                next.comparisons.request(appliesPolicy ? Watch.Due.CHECK : Watch.Due.LOOK);
+            case Event.ImportedFromAdapter() -> {
+                if (state.status().hasRefused()) {
+                    next.status.pending();
+                }
+                next.rounds.wake();
+                next.comparisons.request(Watch.Due.LOOK);
+            }
+            case Event.SystemsReported(List<SystemHealth> systems) -> next.status.systems(systems);
+            case Event.TimerFired(Command.Timer timer) -> {
+                switch (timer) {
+                    case ROUND -> next.rounds.wake();
+                    case LOOK -> next.comparisons.request(Watch.Due.LOOK);
+                    case CHECK -> next.comparisons.request(Watch.Due.CHECK);
+                }
+            }
+        }
+        return next.result();
+    }
+}

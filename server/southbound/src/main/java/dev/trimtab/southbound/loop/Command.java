@@ -1,0 +1,140 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.hold.HoldRecord;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.records.SentRevisions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Work that the loop asks for. The runner carries it out, and answers with an {@link Event} where a record names one. */
+public sealed interface Command {
+    /** The timers of a backend. Each has one deadline at most, and ends with {@link Event.TimerFired}. */
+    enum Timer {
+        ROUND,
+        LOOK,
+        CHECK
+    }
+
+    /** @param hasJitter whether the time is shortened by chance, so that backends that have failed together do not retry together */
+    record StartTimer(Timer timer, Duration after, boolean hasJitter) implements Command {}
+
+    record StopTimer(Timer timer) implements Command {}
+
+    /** A stored record. No later command is carried out before it is durable, and a failure to store it is that command's failure. */
+    sealed interface Store extends Command {}
+
+    record StoreHold(HoldRecord before, HoldRecord after) implements Store {}
+
+    /** Stores the revisions of which the backend may hold something. */
+    record StoreRevisions(Set<Revision> revisions) implements Store {}
+
+    /** Takes back "applied" for those of some configurations that the device had only for as long as a session lasted. */
+    record StoreLostSession(List<TargetSnapshot> unconfirmed) implements Store {}
+
+    /** Records that an observed device has shown a configuration. */
+    record StoreObserved(TargetSnapshot found) implements Store {}
+
+    /** A part of a round. One runs at a time. It may also end with {@link Event.Refused}, {@link Event.Unavailable} or {@link Event.StoreFailed}. */
+    sealed interface OfRound extends Command {}
+
+    /**
+     * Reads the target's configuration and the number of the session: {@link Event.Polled}, or {@link Event.SessionChanged} if that is not
+     * this one.
+     *
+     * @param provisional the configuration whose deadline is needed; null for none
+     */
+    record Poll(long session, @Nullable TargetSnapshot provisional) implements OfRound {}
+
+    /** Asks a backend who it is, by comparing it with a configuration that it was given: {@link Event.Greeted}. */
+    record Greet(@Nullable TargetSnapshot given) implements OfRound {}
+
+    /** Tells a device the term: {@link Event.Fenced}. Another device would refuse its own server afterwards. */
+    record Fence(Event.Greeted greeted) implements OfRound {}
+
+    /** Finds the part of a goal that is sent next: {@link Event.Chosen}. */
+    record Choose(Goal goal) implements OfRound {}
+
+    /** Plans a change, and reads the backend as the plan needs it: {@link Event.Planned}. */
+    record MakePlan(Goal goal, boolean writesOldValues) implements OfRound {}
+
+    /** Stores what a plan overwrites: {@link Event.Saved}. After the write, the backend may show our values. */
+    record Save(Attempt attempt) implements OfRound {}
+
+    /**
+     * Checks the leadership, sends a change and reads it back: {@link Event.Accepted} or {@link Event.WriteFailed}.
+     *
+     * @param deadline until which the device waits for a confirmation; null for a plain commit
+     * @param before the sent revisions without this change
+     */
+    record Write(Attempt attempt, long session, @Nullable Instant deadline, SentRevisions before) implements OfRound {}
+
+    /** Confirms the device's waiting commit: {@link Event.CommitKept}. */
+    record ConfirmCommit(Delivery.Provisional commit) implements OfRound {}
+
+    /** Gives the waiting commit its new deadline: {@link Event.CommitExtended}. */
+    record ExtendCommit(Instant deadline) implements OfRound {}
+
+    /** Has the device roll its waiting commit back: {@link Event.CommitCancelled}. */
+    record CancelCommit(Revision revision) implements OfRound {}
+
+    /** Stores what the drift check has to know of a confirmed change, and saves it at the device if that is due: {@link Event.Noted}. */
+    record Note(Attempt attempt, Evidence evidence) implements OfRound {}
+
+    /** Answers with an event once the records before it are stored. */
+    record AwaitStore(Event.OfRound then) implements OfRound {}
+
+    /**
+     * Records the results of a confirmed change, and audits the drift that it has overwritten: {@link Event.Recorded}.
+     *
+     * @param evidence that of the change, with that of the earlier parts of its revision
+     */
+    record RecordResults(Event.Noted noted, Evidence evidence, boolean isRepeated) implements OfRound {}
+
+    /** Records the result of a change that waits for its confirmation: {@link Event.ProvisionalRecorded}. */
+    record RecordProvisional(Delivery.Provisional commit) implements OfRound {}
+
+    /** Looks for a service instance that may be the cause of a device's refusal: {@link Event.Isolated}. */
+    record Isolate(Refusal refusal) implements OfRound {}
+
+    /** Ends a refused attempt, and records its results if it {@code stands}: {@link Event.RefusalRecorded}. */
+    record RecordRefusal(Refusal refusal, boolean stands) implements OfRound {}
+
+    /** Finds out whether a failure is the backend's, or this node no longer leads: {@link Event.FailureExamined}. */
+    record ExamineFailure(BackendUnavailableException failure) implements OfRound {}
+
+    /**
+     * Saves the device's configuration if that is due, and asks when there is more to do: {@link Event.RoundEnded}.
+     *
+     * @param pause the longest time until the next round; null for no limit
+     */
+    record EndRound(Instant began, @Nullable Duration pause, boolean hasRefused) implements OfRound {}
+
+    /** A part of a comparison. One runs at a time, beside the rounds. It may also end with {@link Event.ComparisonFailed}. */
+    sealed interface OfComparison extends Command {}
+
+    /** Audits an adapter's own corrections, and reads the target's configuration and the session: {@link Event.ComparisonBegun}. */
+    record BeginComparison() implements OfComparison {}
+
+    /** Compares the backend with the configuration that it has confirmed: {@link Event.Compared}. */
+    record Compare(TargetSnapshot given, TargetSnapshot intended) implements OfComparison {}
+
+    /** Compares all of a held backend, which may never have got its configuration: {@link Event.HeldCompared}. */
+    record CompareHeld(TargetSnapshot confirmed, TargetSnapshot intended) implements OfComparison {}
+
+    /** Reads an observed device, and imports what it has if this {@code commits}: {@link Event.DeviceRead} or {@link Event.DeviceUnread}. */
+    record ReadDevice(boolean commits) implements OfComparison {}
+
+    /** Commits the adoption of drift, unless the target is past a revision: {@link Event.Adopted}. */
+    record Adopt(Revision present, List<Operation> operations, Duration pause) implements OfComparison {}
+
+    /** Finds the access that a correction would give back after a restore: {@link Event.ComparisonEnded}. */
+    record EndComparison(boolean isAfterRestore, boolean differs) implements OfComparison {}
+}

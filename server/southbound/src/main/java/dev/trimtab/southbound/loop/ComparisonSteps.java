@@ -1,0 +1,422 @@
+package dev.trimtab.southbound.loop;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.Sets;
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Watch.Due;
+import dev.trimtab.southbound.observe.Correction;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Observed.Unknown;
+import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.SystemHealth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The steps of a comparison, which reports drift, applies the drift policy, or decides whether a hold ends. Rounds do not wait for it. */
+final class ComparisonSteps {
+    private static final String CHANGING = "a change is on its way";
+    private static final String NO_CONNECTION = "there is no connection";
+
+    /** The delay of a drift check while the backend is being changed. */
+    private static final Duration SOON = Duration.ofSeconds(2);
+
+    private static final Duration RECHECK = Duration.ofSeconds(10);
+
+    /** For so long after a change, a device may still show what it had before. */
+    private static final Duration SETTLING = Duration.ofSeconds(30);
+
+    private final Transition next;
+
+    private Watch.@Nullable Run running;
+    private Due due;
+    private long ended;
+    private int failures;
+    private Checked last;
+    private Coverage coverage;
+    private Set<Path> notImported;
+    private List<Revocation> revoked;
+    private @Nullable Drift settled;
+    private Instant corrected;
+    private boolean isActing;
+    private boolean isRequested;
+
+    ComparisonSteps(Transition next, Watch watch) {
+        this.next = next;
+        ended = watch.ended();
+        set(watch);
+    }
+
+    private void set(Watch watch) {
+        running = watch.running();
+        due = watch.due();
+        failures = watch.failures();
+        last = watch.findings().last();
+        coverage = watch.findings().coverage();
+        notImported = watch.findings().notImported();
+        revoked = watch.findings().revoked();
+        settled = watch.response().settled();
+        corrected = watch.response().corrected();
+        isActing = watch.response().isActing();
+        isRequested = watch.response().isRequested();
+    }
+
+    Watch get() {
+        return new Watch(
+                running,
+                due,
+                ended,
+                failures,
+                new Watch.Findings(last, coverage, notImported, revoked),
+                new Watch.Response(settled, corrected, isActing, isRequested));
+    }
+
+    /** Many targets that begin together are not compared together. */
+    void start() {
+        set(Watch.initial(next.settings.id().name()));
+        long offset = Math.floorMod(next.settings.id().target().hashCode() * 31L, interval().toMillis());
+        next.run(new Command.StartTimer(Command.Timer.CHECK, Duration.ofMillis(1 + offset), false));
+    }
+
+    /** Begins a comparison now, or after the running one: that may have read the backend already. */
+    void request(Due kind) {
+        if (running != null) {
+            due = kind.compareTo(due) > 0 ? kind : due;
+        } else if (next.hold.stage() != Hold.Stage.STORED) {
+            running = new Watch.Run(kind == Due.CHECK, 0, List.of());
+            next.run(new Command.BeginComparison());
+        }
+    }
+
+    /** An observed device is read after a transaction of somebody else. A running import may be that transaction. */
+    void importSoon() {
+        request(running == null ? Due.CHECK : Due.ROUND);
+    }
+
+    void correctionRequested() {
+        isRequested = true;
+        request(Due.LOOK);
+    }
+
+    /**
+     * The backend has confirmed a change, which may have removed drift. An import, or a restore of the device's own values, must not lead to a
+     * correction. The policy's own correction leads to no comparison: a backend that keeps its value would be corrected without end.
+     */
+    void confirmed(Plan plan, Verdict verdict) {
+        if (plan.restoration().hasImport() || Verdict.leavesDrift(plan)) {
+            request(Due.LOOK);
+        } else if (verdict instanceof Verdict.Doubt) {
+            request(Due.CHECK);
+        } else if (isRequested || (!isActing && next.status.get().differs())) {
+            request(Due.LOOK);
+        }
+        isActing = false;
+        isRequested = false;
+    }
+
+    /** The configuration has changed, and the device has not changed with it. */
+    void forgetCoverage() {
+        coverage = Coverage.NONE;
+    }
+
+    /** A new session has compared the device by itself. */
+    void noteCoverage(Coverage found) {
+        coverage = found;
+    }
+
+    void on(Event.OfComparison result) {
+        switch (result) {
+            case Event.ComparisonBegun(TargetSnapshot intended, long session) -> begun(intended, session);
+            case Event.Compared compared -> compared(compared);
+            case Event.HeldCompared compared -> heldCompared(compared);
+            case Event.DeviceRead read -> deviceRead(read);
+            case Event.DeviceUnread(Unknown why) -> {
+                unverified(why);
+                next.status.observed("");
+                retry(why.reason());
+            }
+            case Event.Adopted(Command.Adopt command, String problem) -> {
+                next.status.problem(problem);
+                end(command.pause());
+            }
+            case Event.ComparisonEnded(List<Revocation> found) -> {
+                revoked = found;
+                rest();
+            }
+            case Event.ComparisonFailed() -> {
+                unverified(new Unknown(Cause.OTHER, Watch.FAILED));
+                last = Checked.unknown(next.settings.id().name(), Watch.FAILED);
+                // A comparison that throws is repeated no faster than one that gets no answer: it reads all of the backend.
+                next.run(new Command.StopTimer(Command.Timer.LOOK));
+                next.run(new Command.StartTimer(Command.Timer.CHECK, backoff(), true));
+                rest();
+            }
+        }
+    }
+
+    private Watch.Run run() {
+        return requireNonNull(running);
+    }
+
+    private void begun(TargetSnapshot intended, long session) {
+        Status status = next.status.get();
+        running = new Watch.Run(run().appliesPolicy(), status.doubts(), next.sent.snapshots());
+        Optional<TargetSnapshot> confirmed = next.sent.confirmed();
+        Optional<String> troubled = status.troubledSystems(intended.target());
+        if (!next.hold.isComparable()) {
+            skip("the target is not restored", interval());
+        } else if (next.hold.isOn() || next.settings.isObserved()) {
+            if (session == 0) {
+                skip(NO_CONNECTION, interval());
+            } else if (next.hold.isOn()) {
+                next.run(new Command.CompareHeld(
+                        confirmed.filter(one -> one.model().equals(intended.model())).orElse(intended), intended));
+            } else if (next.hold.asked().session() != session) {
+                skip("it has not been asked yet who it is", SOON);
+            } else {
+                next.run(new Command.ReadDevice(run().appliesPolicy()));
+            }
+        } else if (!status.systems(system -> system.status() == SystemHealth.Status.NOT_VERIFIED).isEmpty()) {
+            skip("one of its systems cannot be read", interval());
+        } else if (session == 0 || troubled.isPresent()) {
+            skip(session == 0 ? NO_CONNECTION : troubled.orElseThrow(), SOON);
+        } else if (confirmed.isEmpty() || run().sent().size() > 1 || next.late.threaten(confirmed.get().revision())) {
+            skip(CHANGING, SOON); // after a late Set, what differs may be our own value, which is about to be repaired
+        } else {
+            next.run(new Command.Compare(confirmed.get(), intended));
+        }
+    }
+
+    private void compared(Event.Compared result) {
+        next.identify(result.check());
+        if (!next.sent.snapshots().equals(run().sent()) || next.hold.isOn()) {
+            skip(CHANGING, SOON);
+            return;
+        }
+        boolean corrects = next.policy().correctsDrift();
+        switch (result.check().observed()) {
+            case Observed.Compared found -> {
+                coverage = result.check().coverage();
+                Drift drift = show(found, _ -> true);
+                if (run().appliesPolicy()) {
+                    applyPolicy(found, drift, result.intended());
+                } else {
+                    boolean mayRepairItself = corrects && !drift.unfit().isEmpty() && !result.traits().hasInspection();
+                    end(mayRepairItself ? RECHECK : interval());
+                }
+            }
+            case Unknown why -> {
+                unverified(why);
+                if (why.cause() == Cause.NOT_UNDERSTOOD && run().appliesPolicy() && corrects && resend(false)) {
+                    skip(why.reason(), SOON);
+                } else {
+                    unknown(why);
+                }
+            }
+        }
+    }
+
+    private void applyPolicy(Observed.Compared found, Drift drift, TargetSnapshot intended) {
+        Drift before = settled;
+        settled = drift;
+        boolean isNew = before == null
+                || !wanted(before.edits()).containsAll(wanted(drift.edits()))
+                || !wanted(before.unfit()).containsAll(wanted(drift.unfit()));
+        Duration pause = isNew ? SOON : interval(); // a backend that keeps to its own value is not asked without end
+        Policy policy = next.policy().drift().policy();
+        if (drift.count() == 0 || policy == Policy.REPORT) {
+            end(interval());
+        } else if (policy == Policy.CORRECT) {
+            // A value that comes back after each delete may be the device's own.
+            List<Edit> correctable = found.correctable(Correction.AUTOMATIC);
+            boolean isOnlyKept = correctable.stream().map(Edit::path).allMatch(found.kept()::contains);
+            end(!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew) ? SOON : pause);
+        } else if (next.now.minus(SETTLING).isBefore(next.status.get().differed())) {
+            end(RECHECK); // adopting an outdated answer would undo the change
+        } else if (found.hasLostMost() || drift.edits().isEmpty()) {
+            next.status.problem(found.hasLostMost()
+                    ? "the backend has lost most of its configuration; that is only taken over on request"
+                    : Drift.NOT_ADOPTABLE);
+            end(pause);
+        } else {
+            adopt(drift, Sets.union(found.kept(), found.returned()), intended, pause);
+        }
+    }
+
+    /** The edits without what the backend has: one that stores a hash may have another one each time. */
+    private static Set<Edit> wanted(List<Edit> edits) {
+        return edits.stream()
+                .map(edit -> edit instanceof Edit.Put put ? new Edit.Put(put.path(), put.json(), null) : edit)
+                .collect(Collectors.toSet());
+    }
+
+    /** Sends the whole configuration, at most once in an interval for the same drift. */
+    private boolean resend(boolean isNew) {
+        if (!isNew && next.now.isBefore(corrected.plus(interval()))) {
+            return false;
+        }
+        corrected = next.now;
+        isActing = true;
+        next.backlog = next.backlog.correct(null, false);
+        next.rounds.wake();
+        return true;
+    }
+
+    /** What a user has deleted returns only on request. */
+    private void adopt(Drift drift, Set<Path> kept, TargetSnapshot intended, Duration pause) {
+        List<Operation> operations = drift.adoption(
+                intended, drift.edits().stream().filter(edit -> !kept.contains(edit.path())).toList());
+        if (operations.isEmpty()) {
+            end(pause);
+        } else {
+            isActing = true;
+            next.run(new Command.Adopt(intended.revision(), operations, pause));
+        }
+    }
+
+    /** Whatever the drift policy, nothing is corrected or adopted at a held backend. */
+    private void heldCompared(Event.HeldCompared result) {
+        boolean hasMoved = next.hold.hasMoved();
+        next.identify(result.check());
+        TargetSnapshot intended = result.intended();
+        switch (result.check().observed()) {
+            case Observed.Compared found -> {
+                int differences = show(found, edit -> Drift.keepsHold(edit, intended, next.hold.isNewer(intended))).count();
+                if (!next.hold.isOn()) {
+                    if (hasMoved && differences > 0) {
+                        next.backlog = next.backlog.correct(null, false); // it is an empty replacement
+                    }
+                } else if (differences == 0 && result.traits().hasSystems() && !found.isConclusive()) {
+                    judged(next.hold.keep(found.remark(), false));
+                } else {
+                    judged(next.hold.judge(found, differences));
+                }
+                end(interval());
+            }
+            case Unknown why -> {
+                judged(next.hold.keep(why.reason(), false));
+                unknown(why);
+            }
+        }
+        if (!next.hold.isOn()) {
+            next.rounds.wake();
+        }
+    }
+
+    private void judged(Hold.Judged judged) {
+        next.changeHold(judged.hold());
+        if (!judged.message().isEmpty()) {
+            next.status.held(new Unknown(next.hold.reason().orElseThrow().cause(), judged.message()));
+        }
+    }
+
+    /** Changes that still waited when the observing began were never sent, and so count as superseded. */
+    private void deviceRead(Event.DeviceRead read) {
+        TargetSnapshot found = read.found();
+        if (found != null) {
+            if (!next.sent.isConfirmed(found)) {
+                next.sent = next.sent.confirming(found);
+                next.run(new Command.StoreObserved(found));
+            }
+            next.backlog = next.backlog.confirmed(found.revision());
+            if (next.status.get().isConnected()) {
+                next.status.applied(found.revision(), Verdict.Proof.UNCHANGED, false);
+            }
+        }
+        coverage = read.coverage();
+        notImported = Set.copyOf(read.leftOut());
+        show(read.compared(), _ -> true);
+        next.status.observed(read.problem());
+        end(interval());
+    }
+
+    /** Publishes the result of a comparison, with the differences that count. */
+    private Drift show(Observed.Compared found, Predicate<Edit> counts) {
+        Drift drift = Drift.of(found, next.now, counts);
+        failures = 0;
+        last = new Checked(next.settings.id().name(), Optional.of(drift), found.remark());
+        settled = drift.count() == 0 ? null : settled;
+        if (!found.unknown().isEmpty()) {
+            next.status.unverified(new Unknown(Cause.NOT_SHOWN, StateReport.notShown(found.unknown())));
+        }
+        next.status.compared(drift.count(), found.additions().size(), run().doubts());
+        return drift;
+    }
+
+    private void unverified(Unknown why) {
+        coverage = Coverage.NONE;
+        next.status.unverified(why);
+    }
+
+    private void unknown(Unknown why) {
+        if (why.cause() == Cause.NO_ANSWER || why.cause() == Cause.UNCOMPARED) {
+            retry(why.reason());
+        } else {
+            skip(why.reason(), interval());
+        }
+    }
+
+    private void retry(String reason) {
+        last = Checked.unknown(next.settings.id().name(), reason);
+        end(backoff(), true);
+    }
+
+    private void skip(String reason, Duration pause) {
+        last = Checked.unknown(next.settings.id().name(), reason);
+        end(pause);
+    }
+
+    private Duration backoff() {
+        return new Backoff(SOON, interval()).withoutJitter(++failures);
+    }
+
+    private void end(Duration pause) {
+        end(pause, false);
+    }
+
+    /** A look neither advances nor delays the next check. */
+    private void end(Duration pause, boolean hasJitter) {
+        boolean isCheck = run().appliesPolicy();
+        if (isCheck) {
+            next.run(new Command.StartTimer(Command.Timer.CHECK, pause, hasJitter));
+        }
+        next.run(isCheck || pause.equals(interval())
+                ? new Command.StopTimer(Command.Timer.LOOK)
+                : new Command.StartTimer(Command.Timer.LOOK, pause, hasJitter));
+        next.run(new Command.EndComparison(next.hold.isAfterRestore(), last.count() > 0));
+    }
+
+    private void rest() {
+        Due following = due;
+        running = null;
+        due = Due.NONE;
+        ended++;
+        if (following == Due.ROUND) {
+            next.rounds.wake();
+        } else if (following != Due.NONE) {
+            request(following);
+        }
+    }
+
+    private Duration interval() {
+        return next.policy().drift().interval();
+    }
+}

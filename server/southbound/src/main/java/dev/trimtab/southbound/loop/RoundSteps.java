@@ -1,0 +1,543 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.hold.DeviceRecognition;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Delivery.Activity;
+import dev.trimtab.southbound.loop.Delivery.Provisional;
+import dev.trimtab.southbound.loop.Delivery.Session;
+import dev.trimtab.southbound.observe.Correction;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Observed.Unknown;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Known;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentRevisions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a round, in their order. A round is level-triggered: it sends at most one change, and may be repeated. In a new session the
+ * backend gets the whole configuration, unless a comparison finds it there; where drift is not corrected, it is "not verified" until the
+ * next drift check.
+ */
+final class RoundSteps {
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
+    private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
+
+    private final Transition next;
+
+    private Activity activity;
+    private Session session;
+    private Known known;
+    private @Nullable Unknown doubt;
+    private int failures;
+    private @Nullable Provisional provisional;
+    private @Nullable Evidence ofParts;
+    private @Nullable Revision withoutOldValues;
+    private @Nullable Revision probed;
+
+    RoundSteps(Transition next, Delivery delivery) {
+        this.next = next;
+        set(delivery);
+    }
+
+    private void set(Delivery delivery) {
+        activity = delivery.activity();
+        session = delivery.session();
+        known = delivery.known();
+        doubt = delivery.doubt();
+        failures = delivery.failures();
+        provisional = delivery.provisional();
+        ofParts = delivery.ofParts();
+        withoutOldValues = delivery.withoutOldValues();
+        probed = delivery.probed();
+    }
+
+    Delivery get() {
+        return new Delivery(activity, session, known, doubt, failures, provisional, ofParts, withoutOldValues, probed);
+    }
+
+    void start() {
+        set(Delivery.STOPPED);
+        activity = Activity.IDLE;
+        if (!next.sent.unconfirmed().isEmpty()) {
+            next.run(new Command.StoreRevisions(next.sent.revisions())); // the last controller may have failed to
+        }
+        wake();
+    }
+
+    /** An answer that is on its way is still recorded. */
+    void stop() {
+        activity = activity.isBusy() ? Activity.STOPPING : Activity.STOPPED;
+    }
+
+    /** Begins a round now, or after the running one. */
+    void wake() {
+        if (activity == Activity.IDLE) {
+            activity = Activity.BUSY;
+            next.run(new Command.StopTimer(Command.Timer.ROUND));
+            next.run(new Command.Poll(session.number(), provisional == null ? null : provisional.attempt().to()));
+        } else if (activity == Activity.BUSY) {
+            activity = Activity.SIGNALLED;
+        }
+    }
+
+    void on(Event.OfRound result) {
+        switch (result) {
+            case Event.Superseded() -> rest();
+            case Event.SessionChanged changed -> sessionChanged(changed);
+            case Event.Polled polled -> polled(polled);
+            case Event.Greeted greeted -> greeted(greeted);
+            case Event.Fenced(Event.Greeted greeted, boolean isAccepted) -> beginSession(greeted, isAccepted);
+            case Event.Chosen chosen -> chosen(chosen);
+            case Event.Planned(Attempt attempt) -> planned(attempt);
+            case Event.Saved(Attempt attempt) -> write(attempt);
+            case Event.Accepted(Command.Write write, Evidence evidence) -> accepted(write, evidence);
+            case Event.ProvisionalRecorded(Provisional commit) -> provisionalRecorded(commit);
+            case Event.CommitExtended() -> end(next.now, CONFIRMATION_POLL);
+            case Event.CommitKept(Provisional commit) -> {
+                provisional = null;
+                next.run(new Command.Note(commit.attempt(), commit.evidence()));
+            }
+            case Event.CommitCancelled(Revision revision, boolean isCertain) -> cancelled(revision, isCertain);
+            case Event.Noted noted -> noted(noted);
+            case Event.Recorded(Command.RecordResults command, boolean isComplete) -> recorded(command, isComplete);
+            case Event.Refused(Command.OfRound command, BackendRefusedException cause) -> refused(command, cause);
+            case Event.Isolated(Refusal refusal, boolean isSetAside) -> isolated(refusal, isSetAside);
+            case Event.RefusalRecorded recorded -> refusalRecorded(recorded);
+            case Event.WriteFailed failed -> writeFailed(failed);
+            case Event.Unavailable(BackendUnavailableException failure) -> unavailable(failure);
+            case Event.FailureExamined examined -> failureExamined(examined);
+            case Event.StoreFailed() -> {
+                next.status.problem(Results.NO_STORE);
+                retry();
+            }
+            case Event.RoundEnded(Command.EndRound command, Instant nextDue) -> ended(command, nextDue);
+        }
+    }
+
+    private void sessionChanged(Event.SessionChanged changed) {
+        noteIntended(changed.intended());
+        if (changed.hasSessionRollback() && !next.sent.unconfirmed().isEmpty()) {
+            next.run(new Command.StoreLostSession(next.sent.unconfirmed()));
+        }
+        next.comparisons.forgetCoverage();
+        session = new Session(changed.session(), false, session.traits());
+        boolean isConnected = changed.session() != 0;
+        if (isConnected) {
+            next.status.connected();
+            again();
+        } else {
+            next.status.disconnected(changed.problem());
+            rest();
+        }
+        next.hold.announcement(isConnected).ifPresent(next.status::problem);
+    }
+
+    private void noteIntended(TargetSnapshot intended) {
+        next.status.intended(intended.revision());
+        if (next.hold.isAfterRestore() && next.sent.snapshots().isEmpty()) {
+            // The lost server may have sent it, so what is deleted during the hold has to go.
+            next.changeSent(next.sent.sending(intended));
+        }
+    }
+
+    private void polled(Event.Polled polled) {
+        noteIntended(polled.intended());
+        if (!polled.traits().isDevice()) {
+            next.changeHold(next.hold.trustAddress());
+        }
+        session = new Session(session.number(), session.isGreeted() && !next.hold.isOn(), polled.traits());
+        if (next.hold.isOn()) {
+            next.comparisons.request(Watch.Due.LOOK); // the comparison decides whether the hold ends
+            rest();
+        } else if (provisional != null) {
+            follow(provisional, polled);
+        } else if (!session.isGreeted()) {
+            next.run(new Command.Greet(
+                    next.sent.confirmed().or(() -> next.sent.snapshots().stream().findFirst()).orElse(null)));
+        } else if (next.settings.isObserved()) {
+            if (!next.sent.isConfirmed(polled.intended())) {
+                next.comparisons.importSoon();
+            }
+            end(polled.time(), null);
+        } else {
+            reconcile(polled);
+        }
+    }
+
+    /** A device without read-back is trusted unread, unless there is a reason to doubt it. */
+    private void greeted(Event.Greeted greeted) {
+        Event.Check check = greeted.check();
+        if (check != null) {
+            next.identify(check);
+        }
+        if (session.traits().isDevice() && next.hold.needsAnswer(greeted.session()) && !next.hold.isOn()) {
+            if (!greeted.untrustedProxy().isEmpty()) {
+                unavailable(BackendUnavailableException.unfinished(greeted.untrustedProxy()));
+                return;
+            }
+            boolean isUnknown = !next.sent.snapshots().isEmpty() && next.policy().readsBack();
+            next.changeHold(next.hold.identify(new Hold.Asked(
+                    greeted.session(),
+                    greeted.identity(),
+                    isUnknown ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY)));
+        }
+        boolean isComparable = next.sent.unconfirmed().isEmpty()
+                && next.late.remembered().isEmpty()
+                && next.policy().readsBack();
+        if (check != null && isComparable && !next.hold.isOn() && !next.settings.isObserved()) {
+            next.run(new Command.Fence(greeted));
+        } else {
+            beginSession(greeted, false);
+        }
+    }
+
+    /** @param isFenced whether the device has taken the term, so that its comparison can spare it the whole configuration */
+    private void beginSession(Event.Greeted greeted, boolean isFenced) {
+        Event.Check check = isFenced ? greeted.check() : null;
+        if (next.settings.isObserved()) {
+            next.comparisons.request(Watch.Due.CHECK);
+        } else if (check != null
+                && check.observed() instanceof Observed.Compared found
+                && found.isConclusive()
+                && found.correctable(Correction.AUTOMATIC).isEmpty()) {
+            known = known.found(next.sent.confirmed().orElse(null));
+            next.comparisons.noteCoverage(next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE);
+            doubt = next.status.get().differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
+        } else {
+            known = known.found(null);
+            doubt = next.policy().correctsDrift() && !greeted.hasDeletions()
+                    ? Objects.requireNonNullElse(doubt, Verdict.UNWRITTEN)
+                    : Verdict.RECONNECTED;
+        }
+        session = new Session(session.number(), true, session.traits());
+        again();
+    }
+
+    private void reconcile(Event.Polled polled) {
+        TargetSnapshot intended = polled.intended();
+        Instant now = polled.time();
+        next.backlog = next.backlog.take();
+        Backlog.Waiting waiting = next.backlog.waiting();
+        TargetSnapshot from = known.applied();
+        if (from == null
+                || known.isBehindBacklog()
+                || waiting.whole()
+                || waiting.incomplete()
+                || !from.model().equals(intended.model())
+                || !next.late.due(now).isEmpty()) {
+            choose(new Goal(from == null ? next.sent.next(intended) : intended, waiting, false, known, now), polled.hasWork());
+            return;
+        }
+        // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
+        TargetSnapshot newest = waiting.newest();
+        TargetSnapshot to = newest == null || newest.revision().compareTo(from.revision()) <= 0 ? from : newest;
+        if (polled.hasWork() || ofParts != null || !to.revision().equals(from.revision())) {
+            choose(new Goal(to, waiting, true, known, now), polled.hasWork());
+        } else {
+            next.backlog = next.backlog.confirmed(from.revision());
+            end(now, null);
+        }
+    }
+
+    /** The mere retry of a change that was set aside leaves the status as it is. */
+    private void choose(Goal goal, boolean hasWork) {
+        boolean isOnlyRetry = session.traits().isDevice()
+                && hasWork
+                && known.applied() != null
+                && !goal.waiting().whole()
+                && ofParts == null
+                && next.sent.isConfirmed(goal.to());
+        if (!isOnlyRetry) {
+            next.status.pending();
+        }
+        next.run(new Command.Choose(goal));
+    }
+
+    private void chosen(Event.Chosen chosen) {
+        Goal goal = chosen.goal();
+        if (chosen.original() != null) {
+            next.sent = next.sent.withOriginal(chosen.original());
+        }
+        chosen.rolledBack().forEach(revision -> next.changeSent(next.sent.rolledBack(revision)));
+        Revision asked = chosen.asked().to().revision();
+        boolean isPart = goal.to().revision().compareTo(asked) < 0;
+        if (isPart && !goal.followsSteps()) {
+            next.backlog = next.backlog.missed(asked); // or the rounds would stop where the steps do
+        }
+        if (chosen.hasEffects()) {
+            next.status.problem("the change has destructive effects, so this backend gets it when its commit is confirmed");
+            if (isPart) {
+                wake(); // a later transaction may undo it
+            }
+            end(goal.now(), CONFIRMATION_POLL);
+        } else if (chosen.deadline() != null && !chosen.deadline().isAfter(goal.now())) {
+            next.status.problem(
+                    "the timer of an unconfirmed commit has ended or was stopped; the device waits for its undo or confirmation, see 'trimtab pending'");
+            end(goal.now(), CONFIRMATION_POLL);
+        } else {
+            next.run(new Command.MakePlan(goal, !goal.to().revision().equals(withoutOldValues)));
+        }
+    }
+
+    private void planned(Attempt attempt) {
+        Plan plan = attempt.plan();
+        if (plan.restoration().hasImport() || !plan.restoration().drifted().isEmpty() || !plan.leftBehind().isEmpty()) {
+            next.comparisons.forgetCoverage();
+        }
+        next.run(new Command.Save(attempt));
+    }
+
+    /** A commit that was confirmed while the device was away still gets a timer. The server confirms it there if the device goes on answering. */
+    private void write(Attempt attempt) {
+        if (!attempt.isWrite()) {
+            next.run(new Command.Note(attempt, Evidence.of(attempt.plan())));
+            return;
+        }
+        Goal goal = attempt.goal();
+        Instant deadline = attempt.deadline();
+        if (attempt.timer() != null && deadline == null && goal.waiting().requester() == null && attempt.hasTimedChange()) {
+            if (goal.to().revision().equals(probed)) {
+                refuse(new Refusal(goal, attempt, new BackendRefusedException(
+                        "the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift "
+                                + goal.to().target() + " --correct'")));
+                return;
+            }
+            deadline = goal.now().plus(next.settings.requestTimeout().multipliedBy(4));
+        }
+        SentRevisions before = next.sent;
+        // No note is needed where each new session replaces the whole configuration.
+        boolean isReplaced = session.traits().isDevice()
+                && deadline == null
+                && next.policy().writesUnread()
+                && next.policy().correctsDrift();
+        if (attempt.plan().change().reminder() != null) {
+            next.changeSent(before.sendingToAdapter(goal.to()));
+            before = next.sent; // after a refusal, some of the adapter's systems may keep their part
+        } else if (!isReplaced) {
+            next.changeSent(before.sending(goal.to()));
+        }
+        next.run(new Command.Write(attempt, session.number(), deadline, before));
+    }
+
+    private void accepted(Command.Write write, Evidence evidence) {
+        if (evidence.status() == TargetResult.Status.DIFFERS) {
+            next.status.differed();
+        }
+        Attempt attempt = write.attempt();
+        if (write.deadline() == null) {
+            next.run(new Command.Note(attempt, evidence));
+            return;
+        }
+        provisional = new Provisional(attempt, evidence, write.deadline());
+        if (attempt.deadline() == null) {
+            probed = attempt.to().revision();
+            next.run(new Command.ConfirmCommit(provisional));
+        } else {
+            next.run(new Command.RecordProvisional(provisional));
+        }
+    }
+
+    private void provisionalRecorded(Provisional commit) {
+        Revision revision = commit.attempt().to().revision();
+        next.status.applied(revision, Verdict.of(commit.attempt(), commit.evidence(), doubt), next.late.threaten(revision));
+        end(commit.attempt().goal().now(), CONFIRMATION_POLL);
+    }
+
+    /** Confirms, cancels or extends the device's commit, to match its state in the server. One of an earlier session is cancelled. */
+    private void follow(Provisional commit, Event.Polled polled) {
+        Instant deadline = polled.deadline();
+        if (!session.isGreeted() || (deadline != null && !deadline.isAfter(polled.time()))) {
+            next.run(new Command.CancelCommit(commit.attempt().to().revision()));
+        } else if (deadline == null) {
+            next.run(new Command.ConfirmCommit(commit));
+        } else if (!deadline.equals(commit.deadline())) {
+            provisional = new Provisional(commit.attempt(), commit.evidence(), deadline);
+            next.run(new Command.ExtendCommit(deadline));
+        } else {
+            end(polled.time(), CONFIRMATION_POLL);
+        }
+    }
+
+    private void cancelled(Revision revision, boolean isCertain) {
+        provisional = null;
+        if (isCertain) {
+            next.changeSent(next.sent.rolledBack(revision));
+        }
+        known = known.found(null);
+        next.status.pending();
+        again();
+    }
+
+    /** A hold is stored before the change counts as confirmed. The result is recorded after that, so that the next dry run builds on it. */
+    private void noted(Event.Noted noted) {
+        if (noted.hold() != null && next.hold.record().reason() != noted.hold()) {
+            next.changeHold(next.hold.heldFor(noted.hold()));
+            next.run(new Command.AwaitStore(noted));
+            return;
+        }
+        Attempt attempt = noted.attempt();
+        boolean isRepeated = ofParts == null && next.sent.isConfirmed(attempt.to());
+        next.late = next.late.altered(attempt.plan().restoration()::withoutReleased);
+        next.sent = next.sent.confirming(attempt.to());
+        probed = null;
+        withoutOldValues = null;
+        next.run(new Command.RecordResults(noted, ofParts == null ? noted.evidence() : ofParts.and(noted.evidence()), isRepeated));
+    }
+
+    private void recorded(Command.RecordResults command, boolean isComplete) {
+        Attempt attempt = command.noted().attempt();
+        Instant planned = attempt.goal().now();
+        Verdict verdict = Verdict.of(attempt, command.noted().evidence(), doubt);
+        if (!next.late.due(planned).isEmpty()) {
+            next.late = next.late.repaired(planned);
+            verdict = new Verdict.Doubt(Verdict.UNANSWERED);
+        }
+        known = Known.confirmed(attempt.to());
+        failures = 0;
+        ofParts = isComplete ? null : command.evidence();
+        doubt = !isComplete && verdict instanceof Verdict.Doubt(Unknown why) ? why : null;
+        if (isComplete) {
+            Revision revision = attempt.to().revision();
+            next.backlog = next.backlog.confirmed(revision);
+            next.status.applied(revision, verdict, next.late.threaten(revision));
+            next.comparisons.confirmed(attempt.plan(), verdict);
+        } else {
+            next.backlog = next.backlog.resent();
+        }
+        again(); // something may have been committed meanwhile
+    }
+
+    private void refused(Command.OfRound command, BackendRefusedException cause) {
+        known = cause.isPartial() ? known.found(null) : known;
+        switch (command) {
+            case Command.Choose(Goal goal) -> refuse(new Refusal(goal, null, cause));
+            case Command.MakePlan plan -> refuse(new Refusal(plan.goal(), null, cause));
+            case Command.Save(Attempt attempt) -> refuse(new Refusal(attempt.goal(), attempt, cause));
+            case Command.Write write -> {
+                if (!cause.isPartial()) {
+                    next.changeSent(write.before()); // an earlier try of the same revision stays
+                }
+                refuse(new Refusal(write.attempt().goal(), write.attempt(), cause));
+            }
+            default -> throw new IllegalStateException("nothing refuses " + command.getClass().getSimpleName(), cause);
+        }
+    }
+
+    private void refuse(Refusal refusal) {
+        next.run(session.traits().isDevice() ? new Command.Isolate(refusal) : new Command.RecordRefusal(refusal, true));
+    }
+
+    /** Neither a service instance nor an old value that the device refuses may block later changes. */
+    private void isolated(Refusal refusal, boolean isSetAside) {
+        if (!isSetAside) {
+            Attempt attempt = refusal.attempt();
+            boolean triesLess = withoutOldValues == null && attempt != null && attempt.oldValuesBlockLaterChange(next.settings.id());
+            withoutOldValues = triesLess ? refusal.goal().to().revision() : null;
+        }
+        next.run(new Command.RecordRefusal(refusal, !isSetAside && withoutOldValues == null));
+    }
+
+    private void refusalRecorded(Event.RefusalRecorded recorded) {
+        Refusal refusal = recorded.command().refusal();
+        if (!recorded.command().stands()) {
+            again();
+            return;
+        }
+        if (session.traits().isDevice()) {
+            next.backlog = next.backlog.refused();
+        } else if (session.traits().hasSystems()) {
+            next.backlog = next.backlog.resent(); // or each retry would correct later edits too
+        }
+        failures = 0;
+        known = known.refused();
+        next.status.refused(refusal.reason());
+        if (doubt != null && !doubt.equals(Verdict.UNWRITTEN)) {
+            next.comparisons.request(Watch.Due.CHECK); // a device that has lost its configuration may refuse a difference for that reason
+        }
+        if (recorded.hasMore()) {
+            wake();
+        }
+        end(refusal.goal().now(), REFUSED_RETRY);
+    }
+
+    /** A late confirmed commit ends with its session, so only a plain one is a late Set. */
+    private void writeFailed(Event.WriteFailed failed) {
+        Attempt attempt = failed.write().attempt();
+        boolean isTimed = failed.write().deadline() != null;
+        if (failed.unanswered() != null && !isTimed) {
+            next.late = next.late.add(attempt.to(), failed.unanswered(), next.now.plus(next.settings.requestTimeout()));
+        }
+        if (failed.isLost() && attempt.deadline() == null) {
+            probed = isTimed ? attempt.to().revision() : null;
+        }
+        unavailable(failed.failure());
+    }
+
+    private void unavailable(BackendUnavailableException failure) {
+        provisional = null;
+        known = known.failed();
+        doubt = failure.isUnanswered() ? Verdict.UNANSWERED : doubt;
+        next.run(new Command.ExamineFailure(failure));
+    }
+
+    private void failureExamined(Event.FailureExamined examined) {
+        String reason = String.valueOf(examined.failure().getMessage());
+        if (!examined.isLeader()) {
+            next.status.problem(Results.NO_STORE); // the backend is not at fault
+        } else if (examined.failure().isUnfinished()) {
+            next.status.unfinished(reason);
+        } else {
+            next.status.unreachable(reason);
+        }
+        retry();
+    }
+
+    private void end(Instant began, @Nullable Duration pause) {
+        next.run(new Command.EndRound(began, pause, next.status.get().hasRefused()));
+    }
+
+    private void ended(Command.EndRound round, @Nullable Instant nextDue) {
+        Stream<Duration> untilDue = Stream.concat(next.late.nextDue(round.began()).stream(), Stream.ofNullable(nextDue))
+                .map(due -> Duration.between(next.now, due).plusMillis(1));
+        Stream.concat(untilDue, Stream.ofNullable(round.pause()))
+                .min(Comparator.naturalOrder())
+                .ifPresent(pause -> next.run(new Command.StartTimer(Command.Timer.ROUND, pause, false)));
+        rest();
+    }
+
+    private void retry() {
+        next.run(new Command.StartTimer(Command.Timer.ROUND, RETRIES.withoutJitter(++failures), true));
+        rest();
+    }
+
+    private void again() {
+        wake();
+        rest();
+    }
+
+    /** Ends the round. The next one begins at once if something has happened meanwhile. */
+    private void rest() {
+        boolean isSignalled = activity == Activity.SIGNALLED;
+        activity = activity == Activity.STOPPING ? Activity.STOPPED : Activity.IDLE;
+        if (isSignalled) {
+            wake();
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.loop.Status.Phase;
+import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.observe.Observed.Unknown;
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.ShownState;
+import dev.trimtab.southbound.state.SystemHealth;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the next {@link Status} in one step. */
+final class StatusSteps {
+    private static final Unknown LATE_SET = new Unknown(
+            Cause.UNCOMPARED, "an earlier Set got no answer and may still arrive; if it does, what it touched is sent again");
+
+    private final Instant now;
+
+    private Phase phase;
+    private boolean isConnected;
+    private boolean isFailing;
+    private @Nullable Unknown error;
+    private String progress;
+    private Status.Revisions revisions;
+    private @Nullable Unknown doubt;
+    private long doubts;
+    private boolean awaitsLateSet;
+    private ShownState.@Nullable Comparison comparison;
+    private Instant differed;
+    private @Nullable Instant contact;
+    private long rounds;
+    private List<SystemHealth> systems;
+
+    StatusSteps(Status status, Instant now) {
+        this.now = now.truncatedTo(ChronoUnit.SECONDS);
+        phase = status.phase();
+        isConnected = status.isConnected();
+        isFailing = status.isFailing();
+        error = status.error();
+        progress = status.progress();
+        revisions = status.revisions();
+        doubt = status.doubt();
+        doubts = status.doubts();
+        awaitsLateSet = status.awaitsLateSet();
+        comparison = status.comparison();
+        differed = status.differed();
+        contact = status.contact();
+        rounds = status.rounds();
+        systems = status.systems();
+    }
+
+    Status get() {
+        return new Status(
+                phase, isConnected, isFailing, error, phase == Phase.PENDING ? progress : "", revisions, doubt, doubts, awaitsLateSet, comparison, differed, contact, rounds, systems);
+    }
+
+    void started() {
+        isConnected = false;
+        phase = Phase.PENDING;
+    }
+
+    void intended(Revision revision) {
+        revisions = new Status.Revisions(revision, revisions.committed(), revisions.applied());
+    }
+
+    /** Nothing says "in sync" until the backend has confirmed this revision, however long its round waits. */
+    void committed(Revision revision) {
+        revisions = new Status.Revisions(revisions.intended(), revision, revisions.applied());
+    }
+
+    void connected() {
+        isConnected = true;
+        pending();
+    }
+
+    /** The problem is empty where it is not known. */
+    void disconnected(String problem) {
+        isConnected = false;
+        phase = Phase.UNREACHABLE;
+        problem(problem);
+    }
+
+    void pending() {
+        rounds++;
+        phase = isFailing ? Phase.UNREACHABLE : Phase.PENDING;
+    }
+
+    /** @param isThreatened whether a Set that got no answer may still overwrite something of the revision */
+    void applied(Revision revision, Verdict verdict, boolean isThreatened) {
+        if (verdict instanceof Verdict.Doubt(Unknown why)) {
+            unverified(why);
+        }
+        revisions = new Status.Revisions(revisions.intended(), revisions.committed(), revision);
+        awaitsLateSet = isThreatened;
+        answered(Phase.CONFIRMED, shownDoubt());
+    }
+
+    void refused(String reason) {
+        answered(Phase.REFUSED, new Unknown(Cause.OTHER, reason));
+    }
+
+    /** The backend is still at work on a change. */
+    void unfinished(String howFar) {
+        answered(Phase.PENDING, new Unknown(Cause.OTHER, howFar));
+        progress = howFar;
+    }
+
+    private void answered(Phase next, @Nullable Unknown why) {
+        phase = next;
+        error = why;
+        isFailing = false;
+        contact = now;
+    }
+
+    void unreachable(String reason) {
+        phase = Phase.UNREACHABLE;
+        isFailing = true;
+        problem(reason);
+    }
+
+    void held(Unknown why) {
+        phase = Phase.HELD;
+        isFailing = false;
+        error = why;
+    }
+
+    /** Keeps the last error if the reason is empty. */
+    void problem(String reason) {
+        error = reason.isEmpty() ? error : new Unknown(Cause.OTHER, reason);
+    }
+
+    void problem(Unknown why) {
+        error = why;
+    }
+
+    /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
+    void unverified(Unknown why) {
+        doubt = why;
+        doubts++;
+        error = phase == Phase.CONFIRMED ? shownDoubt() : error;
+    }
+
+    private @Nullable Unknown shownDoubt() {
+        return awaitsLateSet ? LATE_SET : doubt;
+    }
+
+    void differed() {
+        differed = now;
+    }
+
+    /** The backend was compared with what it was given, in a run that began after so many doubts. */
+    void compared(int differences, int additions, long doubtsBefore) {
+        comparison = new ShownState.Comparison(now, differences, additions);
+        contact = now;
+        if (doubts == doubtsBefore && doubt != null) {
+            doubt = null;
+            error = phase == Phase.CONFIRMED ? shownDoubt() : error;
+        }
+    }
+
+    /** A read of an observed device has ended. Nothing is pending there, so its drift and doubt decide the state. */
+    void observed(String problem) {
+        if (isConnected) {
+            error = get().differs() && doubt == null ? error : shownDoubt();
+            phase = Phase.CONFIRMED;
+            isFailing = false;
+            problem(problem);
+        }
+    }
+
+    void systems(List<SystemHealth> reported) {
+        systems = reported;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.StateReport;
+import org.jspecify.annotations.Nullable;
+
+/** Says whether a backend that has confirmed a change is known to have its whole configuration. */
+sealed interface Verdict {
+    /** The kinds of evidence. Each builds on a comparison, or on a whole configuration that was sent in this session. */
+    enum Proof implements Verdict {
+        /** The device has shown the change. An adapter, or a device without read-back, has acknowledged it. */
+        WRITTEN,
+
+        /** The backend is known to have had all of it before. */
+        UNCHANGED
+    }
+
+    /** The backend is {@code not-verified} until a comparison has found no difference. */
+    record Doubt(Observed.Unknown why) implements Verdict {}
+
+    Observed.Unknown UNANSWERED =
+            new Observed.Unknown(Cause.UNCOMPARED, "a Set got no answer, and the backend has not been compared since");
+    Observed.Unknown RECONNECTED =
+            new Observed.Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
+
+    /** The doubt in a new session whose first round sends the whole configuration. That write ends it. */
+    Observed.Unknown UNWRITTEN =
+            new Observed.Unknown(Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
+
+    /**
+     * Judges a confirmed attempt.
+     *
+     * @param earlier the doubt from before it
+     */
+    static Verdict of(Attempt attempt, Evidence evidence, Observed.@Nullable Unknown earlier) {
+        Plan plan = attempt.plan();
+        if (!evidence.unknown().isEmpty()) {
+            return new Doubt(new Observed.Unknown(Cause.NOT_SHOWN, StateReport.notShown(evidence.unknown())));
+        }
+        if (attempt.isDoubtful() || evidence.isUnread() || evidence.status() == TargetResult.Status.DIFFERS) {
+            return new Doubt(Observed.Unknown.UNCOMPARED);
+        }
+        boolean isWritten = !plan.change().isEmpty();
+        if (earlier != null && !(earlier.equals(UNWRITTEN) && isWritten && plan.restoration().route().isWhole())) {
+            return new Doubt(earlier.equals(UNWRITTEN) && isWritten ? RECONNECTED : earlier);
+        }
+        if (!isWritten && attempt.goal().known().applied() == null) {
+            return new Doubt(UNWRITTEN);
+        }
+        if (!plan.isWhole() && plan.from().stream().anyMatch(one -> !one.model().equals(plan.to().model()))) {
+            return new Doubt(RECONNECTED); // it got only what its migration changes
+        }
+        if (evidence.status() == TargetResult.Status.APPLIED && !leavesDrift(plan)) {
+            return isWritten ? Proof.WRITTEN : Proof.UNCHANGED;
+        }
+        return new Doubt(Observed.Unknown.UNCOMPARED);
+    }
+
+    /** Whether the backend may differ afterwards on purpose. */
+    static boolean leavesDrift(Plan plan) {
+        return plan.leavesDrift() || !plan.restoration().drifted().isEmpty();
+    }
+}

@@ -1,0 +1,69 @@
+package dev.trimtab.southbound.loop;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.Revocation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of the comparisons of one backend.
+ *
+ * @param running null between two comparisons
+ * @param due the comparison that follows the running one
+ * @param ended counts the comparisons
+ * @param failures in a row, for the backoff
+ */
+public record Watch(@Nullable Run running, Due due, long ended, int failures, Findings findings, Response response) {
+    public static final String FAILED = "the comparison failed; the server's log has the cause";
+
+    /** A look only reports, and a check applies the drift policy. Each covers those before it. */
+    public enum Due {
+        NONE,
+        /** A round of an observed device has to be repeated when its running import has ended. */
+        ROUND,
+        LOOK,
+        CHECK
+    }
+
+    /**
+     * A running comparison, with what its result depends on.
+     *
+     * @param doubts the {@link Status#doubts} at its start. A doubt that has come since is not cleared
+     * @param sent the configurations that the backend may have had then
+     */
+    public record Run(boolean appliesPolicy, long doubts, List<TargetSnapshot> sent) {}
+
+    /**
+     * The results of the last comparison.
+     *
+     * @param notImported the nodes that the read of an observed device has skipped
+     * @param revoked what a correction would give access again, after a restore
+     */
+    public record Findings(Checked last, Coverage coverage, Set<Path> notImported, List<Revocation> revoked) {}
+
+    /**
+     * The drift policy's memory.
+     *
+     * @param settled the drift that it has seen last
+     * @param corrected when it last gave the backend everything
+     * @param isActing whether the next confirmed change comes from it
+     * @param isRequested whether a user's correction is not confirmed yet
+     */
+    public record Response(@Nullable Drift settled, Instant corrected, boolean isActing, boolean isRequested) {}
+
+    static Watch initial(String backend) {
+        return new Watch(
+                null,
+                Due.NONE,
+                0,
+                0,
+                new Findings(Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
+                new Response(null, Instant.MIN, false, false));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.trimtab.southbound.runner;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.state.Cause;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Makes what an observed device has the configuration of its target. Source: ADR 137. */
+public final class PeriodicImport {
+    private static final Principal AUTHOR = Principal.ofServer("backends", Source.OBSERVATION);
+
+    /** The reasons to skip a value that cast no doubt on the stored one: a mask, a mere default, a repeated value. */
+    private static final Set<String> EXPECTED = Set.of("masked", "misfit", "leaf-list");
+
+    private final BackendContext context;
+    private final Drivers drivers;
+    private final Pacer.Turn turn;
+    private final Function<Command, CommitResult> commit;
+
+    public PeriodicImport(Drivers drivers, Pacer.Turn turn, Function<Command, CommitResult> commit) {
+        this.context = drivers.parts().context();
+        this.drivers = drivers;
+        this.turn = turn;
+        this.commit = commit;
+    }
+
+    /** Reads the device when it is its turn. Unless {@code commits}, it only compares. */
+    Event.OfComparison run(boolean commits, BooleanSupplier isStopped) throws InterruptedException {
+        turn.await(!commits);
+        try {
+            TargetSnapshot stored = stored();
+            DeviceConfiguration found = drivers.get().discover(stored).beside(context.claimsOn(stored), stored);
+            return compare(stored, found, commits && !isStopped.getAsBoolean());
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return new Event.DeviceUnread(new Observed.Unknown(
+                    e instanceof BackendUnavailableException failure ? Cause.of(failure) : Cause.OTHER,
+                    "the device could not be read, so its last import is kept: " + e.getMessage()));
+        } finally {
+            turn.end();
+        }
+    }
+
+    private Event.DeviceRead compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits)
+            throws BackendRefusedException {
+        TargetSnapshot device = found.snapshot(stored);
+        if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
+            throw new BackendRefusedException(
+                    "it shows nothing that the model knows; check the login's rights, the profile and the model");
+        }
+        List<Path> leftOut = found.foreign().stream()
+                .map(Violation::path)
+                .filter(node -> stored.model().root().descendant(node).isPresent())
+                .toList();
+        List<Path> stale = found.foreign().stream()
+                .filter(one -> !EXPECTED.contains(one.rule()))
+                .map(Violation::path)
+                .filter(node -> stored.model().root().descendant(node).isPresent()
+                        && !Nodes.at(device, node).isEmpty())
+                .distinct()
+                .toList();
+        List<Edit> edits = TreeEdits.edits(stored.model(), device.root(), stored.root());
+        TargetSnapshot shown = edits.isEmpty() ? stored : null;
+        boolean hasLostMost = !edits.isEmpty() && ImportPlan.isMost(found.deleted(stored), stored);
+        String problem = "";
+        if (hasLostMost) {
+            problem = "the device shows less than half of its last import, so that is kept. If this is right, run 'trimtab drift "
+                    + stored.target() + " --adopt'";
+        } else if (!edits.isEmpty() && commits) {
+            try {
+                shown = commit(stored, found).orElse(null);
+                edits = List.of();
+            } catch (FailureException e) {
+                problem = "what the device has cannot be imported: " + e.failure().message();
+            }
+        }
+        return new Event.DeviceRead(
+                Observed.Compared.of(edits, List.of(), stale, hasLostMost),
+                shown,
+                leftOut,
+                Coverage.of(stored.model(), Stream.of(Path.ROOT), Stream.concat(leftOut.stream(), edits.stream().map(Edit::path))),
+                problem);
+    }
+
+    /** Returns the imported configuration, unless another transaction has followed it already. */
+    private Optional<TargetSnapshot> commit(TargetSnapshot stored, DeviceConfiguration found) {
+        TargetId target = stored.target();
+        CommitResult result = commit.apply(new Command(
+                        AUTHOR,
+                        List.of(Operation.Replace.ofJson(target, Path.ROOT, found.json())),
+                        "observed at the device",
+                        "",
+                        Map.of(target, stored.revision()),
+                        false)
+                .withLineages(Map.of(target, Lineage.importFrom(context.id().name()))));
+        return Optional.of(stored())
+                .filter(now -> now.revision().equals(result.revisions().getOrDefault(target, stored.revision())));
+    }
+
+    private TargetSnapshot stored() {
+        return context.targets().require(context.id().target()).snapshot();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.trimtab.southbound.runner;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Skipped;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.hold.HoldRecord;
+import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentLease;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the records of one backend's loop. Calls block, and fail as the store does. */
+public record StoreCommands(BackendId id, Holds holds, Results results, InstantSource clock) {
+    private static final String LOST =
+            "the session ended before the device had answered a confirmation, so it may have undone the change";
+
+    /** The lease is null until the controller runs. Only a hold is stored before that. */
+    void carryOut(Command.Store command, @Nullable SentLease lease) throws InterruptedException {
+        switch (command) {
+            case Command.StoreHold(HoldRecord before, HoldRecord after) -> holds.store(id, before, after);
+            case Command.StoreRevisions(Set<Revision> revisions) -> requireNonNull(lease).store(revisions);
+            case Command.StoreLostSession(List<TargetSnapshot> unconfirmed) ->
+                results.add(unconfirmed.stream()
+                        .filter(this::isProvisional)
+                        .map(sent -> result(sent, TargetResult.Status.NOT_VERIFIED, LOST).isolated())
+                        .toList());
+            case Command.StoreObserved(TargetSnapshot found) -> {
+                if (requireNonNull(lease).isOurs() && found.transaction() > 0) {
+                    results.add(List.of(result(found, TargetResult.Status.APPLIED, "")
+                            .skipping(Skipped.before(found.revision(), List.of(found.revision())))));
+                }
+            }
+        }
+    }
+
+    private boolean isProvisional(TargetSnapshot sent) {
+        return results.noted(sent.transaction(), id)
+                .filter(result -> result.status().isConfirmation() && result.isIsolated())
+                .isPresent();
+    }
+
+    private TargetResult result(TargetSnapshot of, TargetResult.Status status, String message) {
+        return new TargetResult(id, of.transaction(), of.revision(), status, clock.instant(), message);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.model.Revision;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The leaves of a backend's state that follow from its loop. A null has no leaf. */
+public record ShownState(
+        boolean isConnected,
+        String sync,
+        @Nullable Problem problem,
+        @Nullable Revision intended,
+        @Nullable Revision applied,
+        @Nullable Instant contact,
+        @Nullable Comparison comparison,
+        List<SystemHealth> systems) {
+    /** The last error. Its text may have secrets. */
+    public record Problem(Cause cause, String text) {}
+
+    /** @param additions how many nodes others have added, where that is no drift */
+    public record Comparison(Instant checked, int differences, int additions) {}
+}

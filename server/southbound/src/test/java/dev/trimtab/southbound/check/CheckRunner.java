@@ -1,0 +1,360 @@
+package dev.trimtab.southbound.check;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Leadership;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.ApplyObserver;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.driver.ChangeSender;
+import dev.trimtab.southbound.driver.DeviceCalls;
+import dev.trimtab.southbound.hold.DeviceRecognition;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.BackendLoop;
+import dev.trimtab.southbound.loop.BackendState;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Delivery;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.loop.Refusal;
+import dev.trimtab.southbound.loop.Status;
+import dev.trimtab.southbound.loop.Traits;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Known;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.ManagementPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drives the server's own {@link BackendLoop}, and carries its commands out one after the other, with the server's own {@link DeviceCalls}.
+ * It decides nothing, and has no thread, so it can be copied at each step.
+ */
+final class CheckRunner {
+    private static final BackendId ID = CheckStore.ID;
+    private static final int COMMANDS_MAX = 500;
+
+    /** The time from one timer step to the next, which is longer than any timer of the loop. */
+    private static final Duration TICK = Duration.ofMinutes(10);
+
+    final CheckStore store;
+    final CheckLine line;
+
+    private final Setting setting;
+    private final BackendState.Settings settings;
+
+    /** The configuration of another target, whose device is from the same template. */
+    private final TargetSnapshot neighbour;
+
+    private final BackendRecords records;
+
+    private BackendState state;
+    private Instant now = Instant.parse("2000-01-01T00:00:00Z");
+    private boolean hasRoundTimer;
+
+    /** The session in which the last confirmed commit was sent. */
+    private long timed;
+
+    private Command.@Nullable OfRound round;
+    private Command.@Nullable OfComparison comparison;
+
+    // What users are told in one step.
+    String status = "";
+    String message = "";
+    final List<Statement> statements = new ArrayList<>();
+
+    CheckRunner(Values device, Setting setting, TargetSnapshot neighbour) {
+        this.setting = setting;
+        this.neighbour = neighbour;
+        this.settings = new BackendState.Settings(
+                ID,
+                new ManagementPolicy(
+                        new ConnectionSettings.Drift(setting.policy(), Duration.ofMinutes(5)),
+                        setting.isExclusive(),
+                        ConnectionSettings.Messages.UNBOUNDED),
+                Duration.ofSeconds(30));
+        this.store = new CheckStore(setting.plant());
+        this.line = new CheckLine(device, setting);
+        this.records = new BackendRecords(store.records, ID);
+        this.state = BackendState.initial(settings, storedHold());
+        store.confirmed(Revision.NONE);
+        start();
+    }
+
+    CheckRunner(CheckRunner other) {
+        this.setting = other.setting;
+        this.neighbour = other.neighbour;
+        this.settings = other.settings;
+        this.store = new CheckStore(other.store);
+        this.line = new CheckLine(other.line);
+        this.records = new BackendRecords(store.records, ID);
+        this.state = other.state;
+        this.now = other.now;
+        this.hasRoundTimer = other.hasRoundTimer;
+        this.timed = other.timed;
+    }
+
+    BackendState state() {
+        return state;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    Hold storedHold() {
+        return Hold.of(new Hold.Subject(ID.target(), "box:830", false, 0), store.hold);
+    }
+
+    /** A new process knows only what is stored. */
+    void start() {
+        state = BackendState.initial(settings, storedHold());
+        step(new Event.Started(store.sentRevisions()));
+        submit(new Event.Connecting(storedHold(), true, true, false));
+    }
+
+    /** Runs the loop until it rests. Comparisons are slow, so only those of a held device get their turn. */
+    void submit(Event event) {
+        step(event);
+        run(false);
+    }
+
+    /** Lets time pass: what waits is tried again, and the periodic drift check runs. */
+    void tick() {
+        now = now.plus(TICK);
+        if (hasRoundTimer) {
+            submit(new Event.TimerFired(Command.Timer.ROUND));
+        }
+        step(new Event.TimerFired(Command.Timer.CHECK));
+        run(true);
+    }
+
+    /** As {@code trimtab drift}. A round that the end of a hold begins does not run. */
+    void look() {
+        step(new Event.ComparisonRequested(false));
+        compare(true);
+    }
+
+    private void run(boolean isCheckDue) {
+        boolean compares = isCheckDue;
+        for (int i = 0; round != null || comparison != null; i++) {
+            if (i > COMMANDS_MAX) {
+                throw new IllegalStateException("the loop does not come to rest");
+            }
+            long session = line.session();
+            Command.OfRound next = round;
+            if (next != null) {
+                round = null;
+                step(result(next));
+            } else {
+                compare(compares || state.hold().isOn());
+                compares = false;
+            }
+            if (line.session() != session) {
+                step(new Event.Signalled());
+            }
+        }
+    }
+
+    /** Takes one comparison to its end. One that does not get its turn finds no connection. */
+    private void compare(boolean getsTurn) {
+        for (long ended = state.watch().ended(); comparison != null && state.watch().ended() == ended; ) {
+            Command.OfComparison next = comparison;
+            comparison = null;
+            step(carryOut(next, getsTurn));
+        }
+    }
+
+    private void step(Event event) {
+        BackendLoop.Step step = setting.plant().stepped(state, event, now);
+        state = step.state();
+        for (Command command : step.commands()) {
+            switch (command) {
+                case Command.OfRound part -> round = part;
+                case Command.OfComparison part -> comparison = part;
+                case Command.StartTimer timer -> hasRoundTimer |= timer.timer() == Command.Timer.ROUND;
+                case Command.StopTimer timer -> hasRoundTimer &= timer.timer() != Command.Timer.ROUND;
+                case Command.StoreHold hold -> store.hold = hold.after();
+                case Command.StoreRevisions sent -> store.sent = sent.revisions();
+                case Command.StoreLostSession _ -> status = "";
+                case Command.StoreObserved _ -> throw new IllegalStateException("no device is only observed");
+            }
+        }
+    }
+
+    DeviceCalls calls() {
+        var delivery = new DeliveryState(
+                ID,
+                settings.policy(),
+                state.sent().with(state.late(), now),
+                setting.plant().recalled(store),
+                records,
+                Configurations::claims,
+                _ -> false);
+        return new DeviceCalls(delivery, new ChangeSender(ID, line, new Leadership() {}, ApplyObserver.NONE), 1);
+    }
+
+    private DeviceCalls.Suspects suspects() {
+        return new DeviceCalls.Suspects(state.hold(), _ -> new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
+    }
+
+    private Event result(Command.OfRound command) {
+        try {
+            return carryOut(command);
+        } catch (BackendRefusedException e) {
+            return new Event.Refused(command, e);
+        } catch (BackendUnavailableException e) {
+            return new Event.Unavailable(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private Event carryOut(Command.OfRound command)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+        return switch (command) {
+            case Command.Poll(long session, TargetSnapshot provisional) ->
+                session != line.session()
+                        ? new Event.SessionChanged(store.intended(), line.session(), "", line.hasSessionRollback())
+                        : new Event.Polled(
+                                store.intended(),
+                                now,
+                                Traits.DEVICE,
+                                false,
+                                provisional == null ? null : store.deadline(provisional.revision()));
+            case Command.Greet(TargetSnapshot given) -> calls().greet(given, suspects(), null);
+            case Command.Fence(Event.Greeted greeted) -> calls().fence(greeted);
+            case Command.Choose(Goal goal) -> {
+                Attempt.Timer timer = timer(goal);
+                var rolledBack = calls().rolledBack(store.cancelled::contains, goal.to());
+                yield new Event.Chosen(
+                        goal, goal, null, List.copyOf(rolledBack.keySet()), timer == null ? null : timer.deadline(), false);
+            }
+            case Command.MakePlan plan -> new Event.Planned(calls().plan(plan, changes(plan.goal()), timer(plan.goal())));
+            case Command.Save(Attempt attempt) -> {
+                ChangeSender.save(attempt.plan(), records, one -> store.saved.put(one.change().revision(), one.nodes()));
+                yield new Event.Saved(attempt);
+            }
+            case Command.Write write -> {
+                timed = line.session();
+                yield calls().write(write, line.timer(timed), InstantSource.fixed(now));
+            }
+            case Command.ConfirmCommit(Delivery.Provisional commit) -> {
+                line.timer(timed).confirm();
+                yield new Event.CommitKept(commit);
+            }
+            case Command.ExtendCommit _ -> new Event.CommitExtended();
+            case Command.CancelCommit(Revision revision) -> new Event.CommitCancelled(revision, line.timer(timed).cancel());
+            case Command.Note(Attempt attempt, Evidence evidence) ->
+                new Event.Noted(attempt, evidence, List.of(), calls().note(attempt, evidence).orElse(null), "");
+            case Command.AwaitStore(Event.OfRound then) -> then;
+            case Command.RecordResults results -> {
+                store.confirmed(results.noted().attempt().to().revision());
+                tell(results.noted().attempt(), results.evidence());
+                yield new Event.Recorded(results, true);
+            }
+            case Command.RecordProvisional(Delivery.Provisional commit) -> {
+                tell(commit.attempt(), commit.evidence());
+                yield new Event.ProvisionalRecorded(commit);
+            }
+            case Command.Isolate(Refusal refusal) -> new Event.Isolated(refusal, false);
+            case Command.RecordRefusal refused -> {
+                if (refused.stands()) {
+                    status = "refused";
+                    message = refused.refusal().reason();
+                }
+                yield new Event.RefusalRecorded(refused, false);
+            }
+            case Command.ExamineFailure(BackendUnavailableException failure) -> {
+                status = "pending";
+                yield new Event.FailureExamined(failure, true);
+            }
+            case Command.EndRound ended -> new Event.RoundEnded(ended, null);
+        };
+    }
+
+    private Attempt.@Nullable Timer timer(Goal goal) {
+        return line.rollbackTimer().isEmpty() ? null : new Attempt.Timer(store.deadline(goal.to().revision()));
+    }
+
+    private List<LoggedChange> changes(Goal goal) {
+        return store.after(state.sent().confirmed().orElseThrow()).stream()
+                .filter(one -> one.revision().compareTo(goal.to().revision()) <= 0)
+                .toList();
+    }
+
+    private void tell(Attempt attempt, Evidence evidence) {
+        status = evidence.status().word();
+        message += evidence.remark();
+        if (evidence.status() == TargetResult.Status.DIFFERS) {
+            attempt.changes().forEach(one -> store.differed.add(one.transaction()));
+        }
+        statements.addAll(Statement.of(evidence));
+        statements.addAll(Statement.of(Statement.Source.AUDIT, attempt.plan().corrected()));
+    }
+
+    private Event carryOut(Command.OfComparison command, boolean getsTurn) {
+        return switch (command) {
+            case Command.BeginComparison() -> new Event.ComparisonBegun(store.intended(), getsTurn ? line.session() : 0);
+            case Command.Compare(TargetSnapshot given, TargetSnapshot intended) ->
+                new Event.Compared(intended, calls().check(given, false, null, suspects()), Traits.DEVICE);
+            case Command.CompareHeld(TargetSnapshot confirmed, TargetSnapshot intended) ->
+                new Event.HeldCompared(intended, calls().check(confirmed, true, null, suspects()), Traits.DEVICE);
+            case Command.Adopt adopt -> {
+                Configurations.takeOver(store.log.getLast(), adopt.operations(), Set.of())
+                        .ifPresent(next -> step(committed(next)));
+                yield new Event.Adopted(adopt, "");
+            }
+            case Command.EndComparison _ -> new Event.ComparisonEnded(List.of());
+            case Command.ReadDevice _ -> throw new IllegalStateException("no device is only observed");
+        };
+    }
+
+    /** Adds a transaction to the log. Returns the event by which the loop learns of it. */
+    Event committed(Configurations.Version next) {
+        store.log.add(next);
+        LoggedChange change = next.change();
+        return new Event.Committed(
+                new Backlog.Step(change.revision(), change.transaction(), change.edits().stream().map(Edit::path).toList()),
+                next.snapshot());
+    }
+
+    /** All that matters to a step that is no undo. Times and numbers count only by their order. */
+    String key() {
+        Delivery delivery = state.delivery();
+        Known known = delivery.known();
+        Status shown = state.status();
+        boolean isSettled = state.sent().isConfirmed(store.intended()) && store.sent.size() == 1;
+        return String.join(
+                " ",
+                line.key(),
+                store.records.key() + records.imports().paths() + store.hold + (store.deadline != null),
+                store.version(requireNonNull(store.applied)).key(),
+                isSettled ? "" : store.sent + " " + state.sent().snapshots().stream().map(Configurations::values).toList() + store.applied + store.historyKey(),
+                state.late().sets().stream()
+                        .map(late -> Configurations.values(late.sent()) + " " + late.deletes() + late.due().isAfter(now) + late.isRepaired() + state.sent().isConfirmed(late.sent()))
+                        .toList()
+                        .toString(),
+                state.backlog().taken() + " " + state.backlog().later() + hasRoundTimer,
+                (known.applied() == null) + " " + known.isBehindBacklog() + known.hasRefused() + delivery.doubt(),
+                delivery.session().isGreeted() + " " + (delivery.provisional() != null) + (delivery.withoutOldValues() != null) + (delivery.probed() != null),
+                state.hold().asked().answer().kind().name(),
+                shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now) + (shown.hasRefused() ? shown.error() : ""));
+    }
+}
