@@ -113,8 +113,8 @@ public final class StartupSaver {
         nextTry = Instant.MIN;
     }
 
-    public void refused(BackendRefusedException refusal) {
-        if (isFirstChange && !refusal.isPartial()) {
+    public void refused(boolean mayHavePart) {
+        if (isFirstChange && !mayHavePart) {
             clear();
         }
     }

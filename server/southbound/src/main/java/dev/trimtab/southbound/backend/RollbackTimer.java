@@ -7,6 +7,12 @@ import java.time.Duration;
  * is confirmed or cancelled. After a failure of any method, no commit waits any more.
  */
 public interface RollbackTimer {
+    /**
+     * Returns if no commit of an earlier session waits. A device that has not noticed the loss of that session still shows the commit, and
+     * rolls it back later.
+     */
+    void requireNoEarlierCommit() throws BackendRefusedException, BackendUnavailableException;
+
     /** As {@link Backend#set}, for a change that has to be confirmed. */
     void set(BackendChange change, Duration within) throws BackendRefusedException, BackendUnavailableException;
 

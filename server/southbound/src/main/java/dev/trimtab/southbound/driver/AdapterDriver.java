@@ -335,16 +335,18 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     /** An adapter leaves alone what it cannot understand, and corrects the rest even if it refuses some objects. */
     @Override
-    public List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
+    public List<Edit> corrected(Attempt attempt, @Nullable Refusal refusal) {
+        Goal goal = attempt.goal();
+        Plan plan = attempt.plan();
         if (plan.corrected().isEmpty() || backend.features().reportsDeliveries()) {
-            return Driver.super.corrected(goal, plan, isRefused);
+            return Driver.super.corrected(attempt, refusal);
         }
         TargetSnapshot before = plan.from().isEmpty() ? goal.to() : plan.from().getFirst();
-        boolean isUnsent = isRefused
+        boolean isUnsent = refusal != null
                 || goal.known().hasRefused()
                 || !before.revision().equals(goal.to().revision());
         if (!(observe(before, isUnsent) instanceof Observed.Compared left) || !left.isConclusive()) {
-            return Driver.super.corrected(goal, plan, isRefused);
+            return Driver.super.corrected(attempt, refusal);
         }
         Set<Edit> remaining = Set.copyOf(left.correctable(Correction.FORCED));
         return plan.corrected().stream()

@@ -8,9 +8,12 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ReadBack;
 import dev.trimtab.southbound.apply.TimedCommits;
+import dev.trimtab.southbound.apply.UncountedWrites;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.RollbackTimer;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.loop.Attempt;
@@ -106,13 +109,57 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         }
     }
 
-    /** See {@link TimedCommits#rolledBack}. */
-    public Map<Revision, List<Path>> rolledBack(Predicate<Revision> isUndone, TargetSnapshot intended)
+    /**
+     * Finds the confirmed commits that were undone while the device was away. Nothing is read or planned while one may still wait there: the
+     * plan would take its values for those of somebody else.
+     */
+    public List<Event.RolledBack> rolledBack(Predicate<Revision> isUndone, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<TargetSnapshot> unconfirmed = state.sent().unconfirmed();
-        return unconfirmed.isEmpty() || sender.backend().rollbackTimer().isEmpty()
-                ? Map.of()
-                : TimedCommits.rolledBack(unconfirmed, isUndone, sender.backend(), intended);
+        RollbackTimer timer = unconfirmed.isEmpty() ? null : sender.backend().rollbackTimer().orElse(null);
+        if (timer == null) {
+            return List.of();
+        }
+        timer.requireNoEarlierCommit();
+        return unconfirmed.stream()
+                .filter(sent -> sent.revision().compareTo(intended.revision()) < 0
+                        && sent.model().equals(intended.model())
+                        && isUndone.test(sent.revision()))
+                .map(sent -> rolledBack(sent, intended))
+                .toList();
+    }
+
+    /** A device that has all of a commit had the same before, or has failed to roll back. The two look alike, so nothing is deleted. */
+    private Event.RolledBack rolledBack(TargetSnapshot sent, TargetSnapshot intended) {
+        List<Path> places = Difference.paths(sent, intended);
+        Optional<List<Path>> shown = uncounted().of(sent, intended, places);
+        List<Path> leftBehind = shown.filter(places::equals).stream()
+                .flatMap(List::stream)
+                .filter(place -> Nodes.at(intended, place).isEmpty())
+                .toList();
+        return new Event.RolledBack(sent, leftBehind, shown.isPresent());
+    }
+
+    private UncountedWrites uncounted() {
+        return new UncountedWrites(new DeviceReads(state.id(), sender.backend()));
+    }
+
+    /** See {@link Command.ReadRefused}. */
+    public Event.RefusedRead readRefused(Command.ReadRefused command) {
+        return new Event.RefusedRead(command, uncounted().ofRefused(command.write().attempt().plan()).orElse(null));
+    }
+
+    /** See {@link Command.Verify}. */
+    public Event.Verified verify(Command.Verify command) {
+        Plan plan = command.attempt().plan();
+        List<Path> places = Difference.paths(command.suspect(), plan.to()).stream()
+                .filter(place -> !plan.writes(place))
+                .toList();
+        Evidence found = uncounted()
+                .of(command.suspect(), plan.to(), places)
+                .map(shown -> new Evidence(shown, List.of(), Map.of()))
+                .orElseGet(() -> new Evidence(List.of(), places, Map.of()));
+        return new Event.Verified(command.attempt(), command.evidence().and(found));
     }
 
     public Attempt plan(Command.MakePlan command, List<LoggedChange> changes, Attempt.@Nullable Timer timer)

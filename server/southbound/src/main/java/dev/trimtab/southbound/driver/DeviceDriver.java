@@ -7,8 +7,6 @@ import dev.trimtab.connections.proxy.Neighbours;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.apply.StartupSaver;
@@ -38,7 +36,6 @@ import dev.trimtab.southbound.records.DeliveryState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,12 +67,16 @@ public final class DeviceDriver implements Driver {
         this.recorder = new ResultRecorder(context);
     }
 
+    public DeviceCalls calls() {
+        return calls(context.state());
+    }
+
     private DeviceCalls calls(DeliveryState state) {
         return new DeviceCalls(state, parts.sender(), parts.term());
     }
 
     DevicePlanner planner() {
-        return calls(context.state()).planner();
+        return calls().planner();
     }
 
     private DeviceCalls.Suspects suspects() {
@@ -90,7 +91,7 @@ public final class DeviceDriver implements Driver {
 
     @Override
     public Event.Check check(TargetSnapshot configuration, boolean isUnsent, @Nullable LastComparison last) {
-        return calls(context.state()).check(configuration, isUnsent, last, suspects());
+        return calls().check(configuration, isUnsent, last, suspects());
     }
 
     @Override
@@ -128,7 +129,7 @@ public final class DeviceDriver implements Driver {
         setAside.retry(false);
         saver.connected();
         String proxy = context.connection().proxy();
-        Event.Greeted answer = calls(context.state())
+        Event.Greeted answer = calls()
                 .greet(
                         given != null && given.model().id().equals(context.settings().model()) ? given : null,
                         suspects(),
@@ -143,7 +144,7 @@ public final class DeviceDriver implements Driver {
         if (!context.lease().isOurs()) {
             return new Event.Superseded();
         }
-        Event.Fenced fenced = calls(context.state()).fence(answer);
+        Event.Fenced fenced = calls().fence(answer);
         if (fenced.isAccepted()) {
             context.report().arbitration(backend.arbitrates());
         }
@@ -176,10 +177,10 @@ public final class DeviceDriver implements Driver {
         }
         TargetSnapshot original = setAside.isActive() ? context.sent().original(goal.to()) : null;
         TargetSnapshot next = setAside.next(goal.to(), goal.known().applied() != null && !isWhole);
-        Map<Revision, List<Path>> rolledBack = calls(context.state()).rolledBack(one -> context.marks().isUnconfirmed(next.target(), one), next);
-        rolledBack.values().forEach(left -> context.report().leftBehind(Maps.toMap(left, _ -> LeftBehind.SHARED), List.of()));
+        List<Event.RolledBack> rolledBack = calls().rolledBack(one -> context.marks().isUnconfirmed(next.target(), one), next);
+        rolledBack.forEach(one -> context.report().leftBehind(Maps.toMap(one.leftBehind(), _ -> LeftBehind.SHARED), List.of()));
         var part = new Goal(next, goal.waiting(), goal.followsSteps() && original == null, goal.known(), goal.now());
-        return new Event.Chosen(goal, part, original, List.copyOf(rolledBack.keySet()), deadline, false);
+        return new Event.Chosen(goal, part, original, rolledBack, deadline, false);
     }
 
     private Attempt.@Nullable Timer timer(Goal goal) throws BackendUnavailableException {
@@ -201,7 +202,7 @@ public final class DeviceDriver implements Driver {
 
     @Override
     public void save(Attempt attempt) throws BackendRefusedException, BackendUnavailableException {
-        calls(context.state()).requireSession(greeted);
+        calls().requireSession(greeted);
         parts.save(attempt.plan());
     }
 
@@ -213,7 +214,7 @@ public final class DeviceDriver implements Driver {
         Event.OfRound result = calls(context.state(goal.now())).write(write, timer, context.clock());
         if (result instanceof Event.Accepted) {
             context.report().arbitration(backend.arbitrates());
-        } else if (result instanceof Event.WriteFailed failed && failed.isLost() && isFinal(goal)) {
+        } else if (result instanceof Event.WriteFailed failed && failed.isLost() && !failed.failure().isReset() && isFinal(goal)) {
             try {
                 setAside.unanswered(goal.to(), goal.steps(), String.valueOf(failed.failure().getMessage()));
             } catch (BackendUnavailableException _) {
@@ -233,7 +234,7 @@ public final class DeviceDriver implements Driver {
         TargetSnapshot sent = attempt.to();
         List<Backlog.Step> steps = attempt.goal().allSteps(context);
         Optional<String> unsaved = attempt.isWrite() ? saver.applied(sent) : Optional.empty();
-        Optional<Hold.Reason> hold = calls(context.state()).note(attempt, evidence);
+        Optional<Hold.Reason> hold = calls().note(attempt, evidence);
         context.report()
                 .leftBehind(
                         evidence.leftBehind(),

@@ -15,7 +15,6 @@ import dev.trimtab.southbound.observe.LastComparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.plan.Plan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +73,9 @@ public interface Driver {
     /** Records the results of a confirmed change. Returns false while the backend has only a part of its revision. */
     boolean record(Command.RecordResults command) throws InterruptedException;
 
-    /** The drift that a plan has overwritten, once the backend has answered. */
-    default List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
-        return isRefused ? List.of() : plan.corrected();
+    /** The drift that a plan has overwritten, once the backend has answered. The refusal is null for a confirmed one. */
+    default List<Edit> corrected(Attempt attempt, @Nullable Refusal refusal) {
+        return refusal == null ? attempt.plan().corrected() : refusal.corrected();
     }
 
     /** Records a refusal. Returns whether a later transaction is to be sent at once. */

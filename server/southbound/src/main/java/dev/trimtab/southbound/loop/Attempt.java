@@ -38,6 +38,11 @@ public record Attempt(
                         && changes.stream().noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
     }
 
+    /** Whether one of the changes takes something over from a backend. */
+    boolean isImport(BackendId backend) {
+        return changes.stream().anyMatch(change -> change.isImportAt(backend) && !change.lineage().isUndo());
+    }
+
     /** Whether a refusal of the old values that an undo restores would keep a later change from the backend. */
     boolean oldValuesBlockLaterChange(BackendId backend) {
         return plan.writesOldValues()

@@ -4,6 +4,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.hold.HoldRecord;
 import dev.trimtab.southbound.plan.Goal;
@@ -75,6 +76,16 @@ public sealed interface Command {
      * @param before the sent revisions without this change
      */
     record Write(Attempt attempt, long session, @Nullable Instant deadline, SentRevisions before) implements OfRound {}
+
+    /**
+     * Reads the places of a write that a device has refused or reset, since some carry it out all the same: {@link Event.RefusedRead}.
+     *
+     * @param isFinal false if the write is tried again before the refusal is recorded
+     */
+    record ReadRefused(Write write, BackendRefusedException cause, boolean isFinal) implements OfRound {}
+
+    /** Reads whether a device has something of another configuration where an attempt has written nothing: {@link Event.Verified}. */
+    record Verify(Attempt attempt, Evidence evidence, TargetSnapshot suspect) implements OfRound {}
 
     /** Confirms the device's waiting commit: {@link Event.CommitKept}. */
     record ConfirmCommit(Delivery.Provisional commit) implements OfRound {}

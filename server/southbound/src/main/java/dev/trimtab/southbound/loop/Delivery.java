@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.observe.Observed;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures in a row, for the backoff
  * @param provisional null unless the device waits for the confirmation of a commit
  * @param ofParts the evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded
+ * @param suspect a configuration of which the device may have something that no plan would remove; null if there is none
  * @param withoutOldValues the revision whose next try leaves out the saved values
  * @param probed the revision that was last sent with a timer after its confirmation, unless the device has answered since
  */
@@ -25,10 +27,11 @@ public record Delivery(
         int failures,
         @Nullable Provisional provisional,
         @Nullable Evidence ofParts,
+        @Nullable TargetSnapshot suspect,
         @Nullable Revision withoutOldValues,
         @Nullable Revision probed) {
     static final Delivery STOPPED =
-            new Delivery(Activity.STOPPED, Session.NONE, Known.NOTHING, null, 0, null, null, null, null);
+            new Delivery(Activity.STOPPED, Session.NONE, Known.NOTHING, null, 0, null, null, null, null, null);
 
     /** One round runs at a time. */
     public enum Activity {

@@ -118,10 +118,13 @@ public sealed interface Event {
             Goal asked,
             Goal goal,
             @Nullable TargetSnapshot original,
-            List<Revision> rolledBack,
+            List<RolledBack> rolledBack,
             @Nullable Instant deadline,
             boolean hasEffects)
             implements OfRound {}
+
+    /** @param leftBehind the nodes of the commit that the device still has */
+    record RolledBack(TargetSnapshot commit, List<Path> leftBehind, boolean isRead) {}
 
     record Planned(Attempt attempt) implements OfRound {}
 
@@ -138,6 +141,11 @@ public sealed interface Event {
      */
     record WriteFailed(Command.Write write, BackendUnavailableException failure, @Nullable BackendChange unanswered, boolean isLost)
             implements OfRound {}
+
+    /** @param written the places that newly show the refused write; null if they cannot be read */
+    record RefusedRead(Command.ReadRefused command, @Nullable List<Path> written) implements OfRound {}
+
+    record Verified(Attempt attempt, Evidence evidence) implements OfRound {}
 
     record CommitKept(Delivery.Provisional commit) implements OfRound {}
 

@@ -1,16 +1,33 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.state.StateReport;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A change that the backend, or its planning, has refused.
  *
  * @param attempt null if there was no plan yet
+ * @param written the places at which the device has carried it out all the same
  */
-public record Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedException cause) {
+public record Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedException cause, List<Path> written) {
+    Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedException cause) {
+        this(goal, attempt, cause, List.of());
+    }
+
+    /** The drift that the device has overwritten in spite of its refusal. */
+    public List<Edit> corrected() {
+        return attempt == null
+                ? List.of()
+                : attempt.plan().corrected().stream().filter(edit -> written.contains(edit.path())).toList();
+    }
+
     public String reason() {
-        return String.valueOf(cause.getMessage());
+        return cause.getMessage()
+ + (written.isEmpty() ? "" : "; the device has carried it out all the same at " + StateReport.listed(written));
     }
 }

@@ -1,8 +1,11 @@
 package dev.trimtab.southbound.loop;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -25,6 +28,7 @@ import dev.trimtab.southbound.records.SentRevisions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,9 @@ final class RoundSteps {
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
 
+    /** A write whose call the device resets this often in a row counts as refused. */
+    private static final int RESETS_MAX = 3;
+
     private final Transition next;
 
     private Activity activity;
@@ -48,6 +55,7 @@ final class RoundSteps {
     private int failures;
     private @Nullable Provisional provisional;
     private @Nullable Evidence ofParts;
+    private @Nullable TargetSnapshot suspect;
     private @Nullable Revision withoutOldValues;
     private @Nullable Revision probed;
 
@@ -64,12 +72,13 @@ final class RoundSteps {
         failures = delivery.failures();
         provisional = delivery.provisional();
         ofParts = delivery.ofParts();
+        suspect = delivery.suspect();
         withoutOldValues = delivery.withoutOldValues();
         probed = delivery.probed();
     }
 
     Delivery get() {
-        return new Delivery(activity, session, known, doubt, failures, provisional, ofParts, withoutOldValues, probed);
+        return new Delivery(activity, session, known, doubt, failures, provisional, ofParts, suspect, withoutOldValues, probed);
     }
 
     void start() {
@@ -112,12 +121,14 @@ final class RoundSteps {
             case Event.CommitExtended() -> end(next.now, CONFIRMATION_POLL);
             case Event.CommitKept(Provisional commit) -> {
                 provisional = null;
-                next.run(new Command.Note(commit.attempt(), commit.evidence()));
+                confirmed(commit.attempt(), commit.evidence());
             }
             case Event.CommitCancelled(Revision revision, boolean isCertain) -> cancelled(revision, isCertain);
+            case Event.Verified(Attempt attempt, Evidence evidence) -> next.run(new Command.Note(attempt, evidence));
             case Event.Noted noted -> noted(noted);
             case Event.Recorded(Command.RecordResults command, boolean isComplete) -> recorded(command, isComplete);
             case Event.Refused(Command.OfRound command, BackendRefusedException cause) -> refused(command, cause);
+            case Event.RefusedRead read -> refusedRead(read.command(), read.written());
             case Event.Isolated(Refusal refusal, boolean isSetAside) -> isolated(refusal, isSetAside);
             case Event.RefusalRecorded recorded -> refusalRecorded(recorded);
             case Event.WriteFailed failed -> writeFailed(failed);
@@ -275,7 +286,10 @@ final class RoundSteps {
         if (chosen.original() != null) {
             next.sent = next.sent.withOriginal(chosen.original());
         }
-        chosen.rolledBack().forEach(revision -> next.changeSent(next.sent.rolledBack(revision)));
+        for (Event.RolledBack one : chosen.rolledBack()) {
+            next.changeSent(next.sent.rolledBack(one.commit().revision()));
+            suspect = one.isRead() ? suspect : one.commit();
+        }
         Revision asked = chosen.asked().to().revision();
         boolean isPart = goal.to().revision().compareTo(asked) < 0;
         if (isPart && !goal.followsSteps()) {
@@ -307,7 +321,7 @@ final class RoundSteps {
     /** A commit that was confirmed while the device was away still gets a timer. The server confirms it there if the device goes on answering. */
     private void write(Attempt attempt) {
         if (!attempt.isWrite()) {
-            next.run(new Command.Note(attempt, Evidence.of(attempt.plan())));
+            confirmed(attempt, Evidence.of(attempt.plan()));
             return;
         }
         Goal goal = attempt.goal();
@@ -342,7 +356,7 @@ final class RoundSteps {
         }
         Attempt attempt = write.attempt();
         if (write.deadline() == null) {
-            next.run(new Command.Note(attempt, evidence));
+            confirmed(attempt, evidence);
             return;
         }
         provisional = new Provisional(attempt, evidence, write.deadline());
@@ -385,6 +399,14 @@ final class RoundSteps {
         again();
     }
 
+    /** Where nothing was written, the device is read if it may have something else. A corrected configuration can only outdate an import. */
+    private void confirmed(Attempt attempt, Evidence evidence) {
+        boolean needsProof = suspect != null
+                && suspect.model().equals(attempt.to().model())
+                && (!next.sent.isConfirmed(suspect) || attempt.isImport(next.settings.id()));
+        next.run(needsProof ? new Command.Verify(attempt, evidence, requireNonNull(suspect)) : new Command.Note(attempt, evidence));
+    }
+
     /** A hold is stored before the change counts as confirmed. The result is recorded after that, so that the next dry run builds on it. */
     private void noted(Event.Noted noted) {
         if (noted.hold() != null && next.hold.record().reason() != noted.hold()) {
@@ -396,6 +418,7 @@ final class RoundSteps {
         boolean isRepeated = ofParts == null && next.sent.isConfirmed(attempt.to());
         next.late = next.late.altered(attempt.plan().restoration()::withoutReleased);
         next.sent = next.sent.confirming(attempt.to());
+        suspect = session.traits().isDevice() && !attempt.plan().corrected().isEmpty() ? attempt.to() : null;
         probed = null;
         withoutOldValues = null;
         next.run(new Command.RecordResults(noted, ofParts == null ? noted.evidence() : ofParts.and(noted.evidence()), isRepeated));
@@ -431,12 +454,32 @@ final class RoundSteps {
             case Command.MakePlan plan -> refuse(new Refusal(plan.goal(), null, cause));
             case Command.Save(Attempt attempt) -> refuse(new Refusal(attempt.goal(), attempt, cause));
             case Command.Write write -> {
-                if (!cause.isPartial()) {
-                    next.changeSent(write.before()); // an earlier try of the same revision stays
+                if (!cause.isPartial() && session.traits().isDevice() && next.policy().readsBack()) {
+                    next.run(new Command.ReadRefused(write, cause, true));
+                } else {
+                    next.changeSent(cause.isPartial() ? next.sent : write.before()); // an earlier try of the revision stays
+                    refuse(new Refusal(write.attempt().goal(), write.attempt(), cause));
                 }
-                refuse(new Refusal(write.attempt().goal(), write.attempt(), cause));
             }
             default -> throw new IllegalStateException("nothing refuses " + command.getClass().getSimpleName(), cause);
+        }
+    }
+
+    /** An undo restores the places that newly show the refused write. If they cannot be read, it is judged by a later read. */
+    private void refusedRead(Command.ReadRefused command, @Nullable List<Path> written) {
+        Attempt attempt = command.write().attempt();
+        List<Path> shown = written == null ? List.of() : written;
+        boolean isUntouched = written != null && written.isEmpty();
+        SentRevisions before = command.write().before();
+        next.changeSent(isUntouched ? before : before.sendingPart(attempt.to(), shown));
+        known = isUntouched ? known : known.found(null);
+        suspect = written == null ? attempt.to() : suspect;
+        var refusal = new Refusal(attempt.goal(), attempt, command.cause(), shown);
+        if (command.isFinal() || !shown.isEmpty()) {
+            refuse(refusal);
+        } else {
+            next.status.unfinished(refusal.reason());
+            retry();
         }
     }
 
@@ -480,6 +523,10 @@ final class RoundSteps {
     /** A late confirmed commit ends with its session, so only a plain one is a late Set. */
     private void writeFailed(Event.WriteFailed failed) {
         Attempt attempt = failed.write().attempt();
+        if (failed.failure().isReset() && session.traits().isDevice()) {
+            reset(failed.write(), "the device resets the call without an answer: " + failed.failure().getMessage());
+            return;
+        }
         boolean isTimed = failed.write().deadline() != null;
         if (failed.unanswered() != null && !isTimed) {
             next.late = next.late.add(attempt.to(), failed.unanswered(), next.now.plus(next.settings.requestTimeout()));
@@ -488,6 +535,18 @@ final class RoundSteps {
             probed = isTimed ? attempt.to().revision() : null;
         }
         unavailable(failed.failure());
+    }
+
+    /** Some devices reset a call that they dislike. Such a call has ended, so it cannot arrive late. */
+    private void reset(Command.Write write, String reason) {
+        boolean isFinal = failures + 1 >= RESETS_MAX;
+        if (next.policy().readsBack()) {
+            next.run(new Command.ReadRefused(write, new BackendRefusedException(reason), isFinal));
+        } else if (isFinal) {
+            refused(write, BackendRefusedException.partial(reason));
+        } else {
+            unavailable(BackendUnavailableException.unfinished(reason));
+        }
     }
 
     private void unavailable(BackendUnavailableException failure) {

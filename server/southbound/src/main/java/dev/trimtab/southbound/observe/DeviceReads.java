@@ -217,6 +217,11 @@ public final class DeviceReads {
         return touched;
     }
 
+    /** The answer of {@link #beforeWriting}, if that covers a place. Reads nothing. */
+    public Optional<PresentTree> shownBefore(Path place, TargetSnapshot intended) {
+        return Optional.ofNullable(touched).filter(_ -> covers(readable(intended.model(), Stream.of(place))));
+    }
+
     private boolean covers(List<Path> paths) {
         return paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered));
     }

@@ -5,7 +5,11 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.diff.Nodes;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -93,9 +97,9 @@ public record SentRevisions(
                 : new SentRevisions(with(byRevision, got.apply(original)), with(originals, original), confirmedRevision);
     }
 
-    /** Adds a configuration that is about to be sent. */
+    /** Adds a configuration that is about to be sent. Of a revision that the backend gets altered, the first try stays. */
     public SentRevisions sending(TargetSnapshot next) {
-        return byRevision.containsKey(next.revision())
+        return isConfirmed(next) || (byRevision.containsKey(next.revision()) && originals.containsKey(next.revision()))
                 ? this
                 : new SentRevisions(with(byRevision, next), originals, confirmedRevision);
     }
@@ -107,6 +111,18 @@ public record SentRevisions(
     public SentRevisions sendingToAdapter(TargetSnapshot next) {
         boolean isFull = byRevision.size() >= OF_ADAPTER_MAX && !byRevision.containsKey(next.revision());
         return (isFull ? without(snapshots().get(OF_ADAPTER_MAX / 2).revision()) : this).sending(next);
+    }
+
+    /** Adds a configuration that a device has refused, with only the places at which it has carried that out all the same. */
+    public SentRevisions sendingPart(TargetSnapshot refused, List<Path> written) {
+        TargetSnapshot base = byRevision.isEmpty() ? Nodes.empty(refused) : snapshots().getLast();
+        if (isConfirmed(refused) || !base.model().equals(refused.model())) {
+            return sending(refused);
+        }
+        List<Edit> back = TreeEdits.edits(refused.model(), refused.root(), base.root()).stream()
+                .filter(edit -> written.stream().noneMatch(place -> Nodes.overlap(place, edit.path())))
+                .toList();
+        return new SentRevisions(with(byRevision, Nodes.written(refused, back)), originals, confirmedRevision);
     }
 
     /** The backend holds only {@code now}. The store learns that with the result. */

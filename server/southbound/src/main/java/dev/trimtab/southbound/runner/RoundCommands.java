@@ -5,6 +5,7 @@ import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.apply.StartupSaver;
@@ -27,6 +28,7 @@ import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.Results;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -119,6 +121,8 @@ public final class RoundCommands {
                 yield new Event.Saved(attempt);
             }
             case Command.Write write -> context.lease().isOurs() ? driver.write(write) : new Event.Superseded();
+            case Command.ReadRefused read -> device.calls().readRefused(read);
+            case Command.Verify verify -> device.calls().verify(verify);
             case Command.ConfirmCommit(Delivery.Provisional commit) -> {
                 device.timer().confirm();
                 yield new Event.CommitKept(commit);
@@ -132,7 +136,7 @@ public final class RoundCommands {
             case Command.AwaitStore(Event.OfRound then) -> then;
             case Command.RecordResults results -> {
                 boolean isComplete = driver.record(results);
-                audit(results.noted().attempt(), false);
+                audit(results.noted().attempt(), driver.corrected(results.noted().attempt(), null));
                 progress.onConfirmed().run();
                 yield new Event.Recorded(results, isComplete);
             }
@@ -177,9 +181,9 @@ public final class RoundCommands {
     private Event.OfRound record(Command.RecordRefusal command) throws InterruptedException {
         Refusal refusal = command.refusal();
         boolean hasMore = command.stands() && driver.refused(refusal);
-        saver.refused(refusal.cause());
+        saver.refused(refusal.cause().isPartial() || !refusal.written().isEmpty());
         if (refusal.attempt() != null) {
-            audit(refusal.attempt(), true);
+            audit(refusal.attempt(), driver.corrected(refusal.attempt(), refusal));
         }
         if (command.stands()) {
             log.atWarn()
@@ -192,11 +196,11 @@ public final class RoundCommands {
     }
 
     /** Writes the drift that an attempt has overwritten to the audit log. */
-    private void audit(Attempt attempt, boolean isRefused) {
+    private void audit(Attempt attempt, List<Edit> corrected) {
         corrections.record(
                 context.id(),
                 attempt.to().model(),
-                driver.corrected(attempt.goal(), attempt.plan(), isRefused),
+                corrected,
                 attempt.goal().waiting().requester(),
                 new HashedLeaves(backend.habits(), context.connection().drift()));
     }

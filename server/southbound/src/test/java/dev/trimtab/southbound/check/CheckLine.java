@@ -130,10 +130,12 @@ final class CheckLine implements Backend {
 
     private void lock() throws BackendUnavailableException {
         requireSession(false);
-        if (rollback != null && holder != Holder.LOST) {
+        if (rollback != null) {
+            if (holder == Holder.LOST) {
+                rollBack(); // the server ends that session, and tries again later
+            }
             throw BackendUnavailableException.unfinished("the device is in use");
         }
-        rollBack();
     }
 
     @Override
@@ -152,6 +154,11 @@ final class CheckLine implements Backend {
 
         SessionTimer(long own) {
             this.own = own;
+        }
+
+        @Override
+        public void requireNoEarlierCommit() throws BackendUnavailableException {
+            lock();
         }
 
         /** A commit that is refused is cancelled, and one without an answer ends the session. */

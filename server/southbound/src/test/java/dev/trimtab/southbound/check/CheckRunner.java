@@ -244,7 +244,7 @@ final class CheckRunner {
                 Attempt.Timer timer = timer(goal);
                 var rolledBack = calls().rolledBack(store.cancelled::contains, goal.to());
                 yield new Event.Chosen(
-                        goal, goal, null, List.copyOf(rolledBack.keySet()), timer == null ? null : timer.deadline(), false);
+                        goal, goal, null, rolledBack, timer == null ? null : timer.deadline(), false);
             }
             case Command.MakePlan plan -> new Event.Planned(calls().plan(plan, changes(plan.goal()), timer(plan.goal())));
             case Command.Save(Attempt attempt) -> {
@@ -255,6 +255,8 @@ final class CheckRunner {
                 timed = line.session();
                 yield calls().write(write, line.timer(timed), InstantSource.fixed(now));
             }
+            case Command.ReadRefused read -> calls().readRefused(read);
+            case Command.Verify verify -> calls().verify(verify);
             case Command.ConfirmCommit(Delivery.Provisional commit) -> {
                 line.timer(timed).confirm();
                 yield new Event.CommitKept(commit);
@@ -275,6 +277,7 @@ final class CheckRunner {
             }
             case Command.Isolate(Refusal refusal) -> new Event.Isolated(refusal, false);
             case Command.RecordRefusal refused -> {
+                statements.addAll(Statement.of(Statement.Source.AUDIT, refused.refusal().corrected()));
                 if (refused.stands()) {
                     status = "refused";
                     message = refused.refusal().reason();
@@ -353,7 +356,8 @@ final class CheckRunner {
                         .toString(),
                 state.backlog().taken() + " " + state.backlog().later() + hasRoundTimer,
                 (known.applied() == null) + " " + known.isBehindBacklog() + known.hasRefused() + delivery.doubt(),
-                delivery.session().isGreeted() + " " + (delivery.provisional() != null) + (delivery.withoutOldValues() != null) + (delivery.probed() != null),
+                delivery.session().isGreeted() + " " + (delivery.session().number() == line.session()) + (delivery.provisional() != null) + (delivery.withoutOldValues() != null) + (delivery.probed() != null),
+ delivery.suspect() == null ? "" : Configurations.values(delivery.suspect()).toString(),
                 state.hold().asked().answer().kind().name(),
                 shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now) + (shown.hasRefused() ? shown.error() : ""));
     }

@@ -36,6 +36,9 @@ public final class Judge {
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
 
+    /** The rules for the confirmed commit that is under way; null if none is. */
+    private @Nullable CommitRules commit;
+
     /** Whether a correction that may delete most of the device is on its way. */
     private boolean isForced;
 
@@ -75,13 +78,14 @@ public final class Judge {
         this.waiting = new ArrayList<>(other.waiting);
  this.unshown = new TreeSet<>(other.unshown);
         this.fault = other.fault;
+        this.commit = other.commit;
         this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
     }
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + unshown + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + commit + unshown + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     String historyKey() {
@@ -105,6 +109,22 @@ public final class Judge {
             unshown.removeIf(place -> after.configuration().nodes().stream().noneMatch(node -> Values.isWithin(node, place)));
         }
         judgeState(after);
+    }
+
+    /** As {@link #judge(Step, Scene, Told, Scene)}, at a device that has confirmed commits. */
+    void judge(Step step, Scene before, Told told, Scene after, CommitRules.Lasting kept, CommitRules.Lasting keeps) {
+        if (commit == null || step.kind().isFault() || step.kind() == Step.Kind.COLLEAGUE) {
+            judge(step, before, told, after);
+        } else {
+            fault = null;
+            judgeState(after);
+        }
+        commit = step.kind() == Step.Kind.TIMED ? CommitRules.of(before, after) : commit;
+        if (commit != null && step.kind() != Step.Kind.COLLEAGUE) {
+            commit = commit.judge(step, kept, told, after, keeps).orElse(null);
+            waiting.clear();
+            effects.clear();
+        }
     }
 
     /** @param other what the device of another target has while it answers; null while the right one does */

@@ -81,6 +81,7 @@ public enum Shape {
     public List<Step> steps(int transactions) {
         List<Step> steps = new ArrayList<>();
         edits.forEach(edit -> steps.add(new Step(Step.Kind.CHANGE, edit)));
+        edits.forEach(edit -> steps.add(new Step(Step.Kind.TIMED, edit)));
         ofColleague.forEach(edit -> steps.add(new Step(Step.Kind.COLLEAGUE, edit)));
         if (this == LEAF_LIST) {
             Stream.of("search[.=c]", "-search[.=a]", "-search[.=c]")
@@ -98,7 +99,6 @@ public enum Shape {
         return switch (kind) {
             case PRIOR_IMPORT -> this == LEAF_LIST || this == ORDERED_LIST;
             case IGNORED_SET, IGNORED_UPDATES -> this != READABLE_SECRET && this != UNREADABLE_SECRET;
-            case FALSE_REFUSAL -> false;
             default -> kind.compareTo(Step.Kind.IMPORT) >= 0;
         };
     }

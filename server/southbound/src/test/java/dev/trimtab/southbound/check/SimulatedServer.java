@@ -11,6 +11,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -18,6 +19,7 @@ import dev.trimtab.southbound.check.Configurations.Version;
 import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.DevicePreview;
+import dev.trimtab.southbound.loop.BackendState;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.loop.Status;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
@@ -26,6 +28,7 @@ import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.DevicePlanner;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** One target and its device, as a user and a colleague meet them. It takes their steps, and leaves delivery to a {@link CheckRunner}. */
 final class SimulatedServer {
     private static final BackendId ID = CheckStore.ID;
+    private static final Lineage TIMED = new Lineage(false, Revision.NONE, null, true, false, Set.of());
 
     /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
@@ -46,6 +50,15 @@ final class SimulatedServer {
             Step.Kind.TIMER,
             Step.Kind.RESTART,
             Step.Kind.EXCHANGE);
+
+    /** The steps that are tried while a confirmed commit locks the target, or the device has not followed its decision. */
+    private static final Set<Step.Kind> DURING_COMMIT = Set.of(
+            Step.Kind.COLLEAGUE,
+            Step.Kind.TIMER,
+            Step.Kind.RESTART,
+            Step.Kind.REFUSAL,
+            Step.Kind.FAILED_READ,
+            Step.Kind.LOST_ANSWER);
 
     private final Setting setting;
     private final CheckRunner runner;
@@ -59,6 +72,7 @@ final class SimulatedServer {
     private @Nullable Values away;
 
     private Step.@Nullable Kind fault;
+    private boolean isDuringCommit;
 
     SimulatedServer(Values values, Setting setting) {
         this.setting = setting;
@@ -76,6 +90,7 @@ final class SimulatedServer {
         this.log = runner.store.log;
         this.away = other.away;
         this.fault = other.fault;
+        this.isDuringCommit = other.isDuringCommit;
     }
 
     Values device() {
@@ -85,6 +100,10 @@ final class SimulatedServer {
     /** What the neighbour's device has while it answers; otherwise null. */
     @Nullable Values otherDevice() {
         return away == null ? null : line.values();
+    }
+
+    CommitRules.Lasting lasting() {
+        return new CommitRules.Lasting(line.lasting(), line.isLocked());
     }
 
     Values configuration() {
@@ -97,7 +116,7 @@ final class SimulatedServer {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return runner.key() + away + fault;
+        return runner.key() + away + fault + isDuringCommit;
     }
 
     String historyKey() {
@@ -106,7 +125,7 @@ final class SimulatedServer {
 
     /** Empty if the step is not possible, or the kernel refuses it. */
     Optional<Told> take(Step step) {
-        if (away != null && !WHILE_EXCHANGED.contains(step.kind())) {
+        if (!isPossible(step.kind())) {
             return Optional.empty();
         }
         if (step.kind() == Step.Kind.COLLEAGUE) {
@@ -122,7 +141,28 @@ final class SimulatedServer {
         line.fault(fault);
         Optional<Told> told = carryOut(step);
         fault = null;
+        isDuringCommit = (isDuringCommit || step.kind() == Step.Kind.TIMED)
+                && (runner.store.deadline != null || line.isLocked() || told.filter(Told::isConfirmed).isEmpty());
         return told;
+    }
+
+    private boolean isPossible(Step.Kind kind) {
+        BackendState state = runner.state();
+        return switch (kind) {
+            case CONFIRM, CANCEL, EXPIRE -> runner.store.deadline != null;
+            case CUT, DROP -> isDuringCommit && line.isLocked() && !line.isDead() && (kind == Step.Kind.CUT || fault == null);
+            case TIMED ->
+                setting.readsExactly()
+                        && !isDuringCommit
+                        && !isHeld()
+                        && (fault == null || DURING_COMMIT.contains(fault))
+                        && state.status().phase() == Status.Phase.CONFIRMED
+                        && state.late().sets().isEmpty();
+            default ->
+                isDuringCommit
+                        ? DURING_COMMIT.contains(kind) && !(kind == Step.Kind.COLLEAGUE && line.isLocked())
+                        : away == null || WHILE_EXCHANGED.contains(kind);
+        };
     }
 
     private Optional<Told> carryOut(Step step) {
@@ -147,11 +187,36 @@ final class SimulatedServer {
             case IMPORT -> importAll();
             case ADOPT -> adopt();
             case CORRECT, FORCE -> correct(step.kind());
-            case TIMER -> deliver(runner::tick);
+            case TIMED -> {
+                runner.store.deadline = runner.now().plus(Duration.ofDays(1));
+                yield Configurations.change(now, now.values().edited(step.argument()), TIMED).map(this::commit);
+            }
+            case CONFIRM -> {
+                runner.store.deadline = null;
+                yield deliver(() -> runner.submit(new Event.Signalled()));
+            }
+            case CANCEL, EXPIRE -> cancel(step.kind() == Step.Kind.EXPIRE);
+            case CUT -> deliver(() -> line.reconnect(CheckLine.Holder.LOST));
+            case DROP -> deliver(line::drop);
+            case TIMER -> {
+                line.notice();
+                yield deliver(runner::tick);
+            }
             case RESTART -> deliver(this::restart);
             case EXCHANGE -> exchange();
             default -> throw new IllegalArgumentException(step.toString());
         };
+    }
+
+    /** The undo of a commit has no preview, and names no transaction. */
+    private Optional<Told> cancel(boolean hasExpired) {
+        Version timed = log.getLast();
+        runner.store.deadline = null;
+        runner.store.cancelled.add(timed.snapshot().revision());
+        if (hasExpired) {
+            line.rollBack();
+        }
+        return Configurations.change(timed, log.get(log.size() - 2).values(), Lineage.UNDO).flatMap(undo -> deliver(() -> add(undo)));
     }
 
     private void restart() {
@@ -274,7 +339,7 @@ final class SimulatedServer {
         var reader = new CheckRunner(runner);
         reader.look();
         Status status = reader.state().status();
-        if (status.phase() == Status.Phase.UNREACHABLE || (isHeld() && !reader.state().hold().isOn())) {
+        if (status.phase() == Status.Phase.UNREACHABLE || line.isDead() || (isHeld() && !reader.state().hold().isOn())) {
             return new Told.State("pending", ""); // the next round will tell
         }
         Observed.Unknown error = status.error();

@@ -13,6 +13,8 @@ public record Step(Kind kind, String argument) {
     /** Those from {@link #IMPORT} on have no argument. A fault lasts for the server's next step. */
     public enum Kind {
         CHANGE,
+        /** A change that has to be confirmed. */
+        TIMED,
         /** Adds one value to a leaf-list, or removes it. */
         VALUE,
         COLLEAGUE,
@@ -31,6 +33,14 @@ public record Step(Kind kind, String argument) {
         RESTART,
         /** The other end becomes the device of another target, or the right one again. A new session begins. */
         EXCHANGE,
+        CONFIRM,
+        CANCEL,
+        /** The device's timer ends, and then the server's. */
+        EXPIRE,
+        /** The server loses the session of a confirmed commit, and has a new one at its next step. The device notices at the next timer step. */
+        CUT,
+        /** The device ends the session of a confirmed commit. The server notices that at its next request. */
+        DROP,
         REFUSAL,
         FAILED_READ,
         LOST_ANSWER,
@@ -40,6 +50,10 @@ public record Step(Kind kind, String argument) {
         IGNORED_UPDATES,
         /** The device carries a Set out, and answers with an error. */
         FALSE_REFUSAL;
+
+        boolean isDecision() {
+            return this == CONFIRM || this == CANCEL || this == EXPIRE;
+        }
 
         boolean isCorrection() {
             return this == CORRECT || this == FORCE;

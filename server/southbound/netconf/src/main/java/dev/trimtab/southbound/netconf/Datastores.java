@@ -114,6 +114,18 @@ final class Datastores {
         }
     }
 
+    /** Takes the candidate's lock, and releases it. The session of a confirmed commit keeps that lock until the commit ends. */
+    void requireUnlocked() throws BackendRefusedException, BackendUnavailableException {
+        turn.lock();
+        try {
+            locks.take(CANDIDATE);
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        } finally {
+            endTurn();
+        }
+    }
+
     /** Has the device validate a change, and leaves it as it was. Gives the reason if it is not valid. */
     Optional<String> tryOut(XmlData codec, BackendChange change)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {

@@ -151,6 +151,11 @@ final class NetconfBackend implements Backend {
         }
 
         @Override
+        public void requireNoEarlierCommit() throws BackendRefusedException, BackendUnavailableException {
+            datastores.requireUnlocked();
+        }
+
+        @Override
         public void extend(Duration within) throws BackendUnavailableException {
             datastores.followUp(within);
         }

@@ -1,0 +1,68 @@
+package dev.trimtab.southbound.apply;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.plan.Plan;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads what a device has of a write that the server does not count on: one that it has refused, a confirmed commit that it should have rolled
+ * back, or a correction that an adoption has overtaken. Each method returns empty if the device cannot be read.
+ */
+public record UncountedWrites(DeviceReads reads) {
+    /** The places that newly show what a refused plan wrote or deleted. {@code reads} must not have the plan's own answers. */
+    public Optional<List<Path>> ofRefused(Plan plan) {
+        TargetSnapshot to = plan.to();
+        TargetSnapshot base = plan.from().stream()
+                .filter(one -> one.model().equals(to.model()))
+                .findFirst()
+                .orElseGet(() -> Nodes.empty(to));
+        Set<Path> drift = plan.corrected().stream().map(Edit::path).collect(Collectors.toSet());
+        List<Path> places = Stream.concat(Difference.paths(base, to).stream(), drift.stream())
+                .filter(plan::writes)
+                .distinct()
+                .toList();
+        return read(places, to).map(now -> places.stream()
+                .filter(place -> plan.reads()
+                        .shownBefore(place, to)
+                        .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
+                        .orElseGet(() -> shows(now, to, place) && (drift.contains(place) || !shows(now, base, place))))
+                .toList());
+    }
+
+    /** The places at which the device shows another configuration, and not the intended one. */
+    public Optional<List<Path>> of(TargetSnapshot other, TargetSnapshot intended, List<Path> places) {
+        return read(places, intended)
+                .map(now -> places.stream()
+                        .filter(place -> shows(now, other, place) && !shows(now, intended, place))
+                        .toList());
+    }
+
+    private Optional<PresentTree> read(List<Path> places, TargetSnapshot intended) {
+        return reads.optional(() -> reads.beforeWriting(places, intended)).filter(reads::isUnderstood);
+    }
+
+    /** Whether the device has all of a configuration's values at a place, or nothing where that has nothing. */
+    private boolean shows(PresentTree device, TargetSnapshot configuration, Path place) {
+        Instance at = PathResolver.logged(configuration.model(), place);
+        if (configuration.read(at.id()).isEmpty()) {
+            return !device.configures(at, reads.areExact())
+                    || device.tree().readNode(at.id()).filter(node -> Nodes.isDefault(at.schema(), node)).isPresent();
+        }
+        var comparison = new Comparison(configuration, device, _ -> false);
+        comparison.add(place);
+        return comparison.differences().isEmpty();
+    }
+}

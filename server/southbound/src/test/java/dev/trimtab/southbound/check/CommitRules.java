@@ -1,0 +1,60 @@
+package dev.trimtab.southbound.check;
+
+import com.google.common.collect.Sets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules for a confirmed commit, from its write until the device has followed the decision. The target is locked meanwhile.
+ *
+ * @param nodes those that the commit sets
+ * @param decision the step that has confirmed or cancelled it; null while it waits
+ */
+record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
+    private static final String LEAVES = "8 a commit that was not confirmed leaves something";
+
+    /** What a device has once no commit waits any more, and whether one does. */
+    record Lasting(Values values, boolean isLocked) {}
+
+    static CommitRules of(Judge.Scene before, Judge.Scene after) {
+        Values wanted = after.configuration().effective();
+        return new CommitRules(
+                new TreeSet<>(Sets.filter(before.configuration().effective().differences(wanted), wanted::has)), null);
+    }
+
+    /** Judges one step. Returns the rules for the next one; empty once the commit is over. */
+    Optional<CommitRules> judge(Step step, Lasting before, Told told, Judge.Scene scene, Lasting after) {
+        Step.Kind now = step.kind().isDecision() ? step.kind() : decision;
+        Values wanted = scene.configuration().effective();
+        Values keeps = after.values().effective();
+        if (now != Step.Kind.CONFIRM) {
+            for (String node : before.values().effective().differences(keeps)) {
+                boolean isCorrected = now != null
+                        && keeps.agrees(wanted, node)
+                        && told.from(Statement.Source.AUDIT).stream()
+                                .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
+                Judge.require(isCorrected, LEAVES, node);
+            }
+            // A value that is written again, and then corrected within the step, shows only in the audit log.
+            told.from(Statement.Source.AUDIT).stream()
+                    .filter(one -> now != null && one.before().hasValues())
+                    .forEach(one -> Judge.require(
+                            before.values().effective().differences(one.before().values()).stream()
+                                    .filter(one::covers)
+                                    .allMatch(one::leavesOut),
+                            LEAVES,
+                            one));
+        }
+        if (now == null || !told.isConfirmed()) {
+            return Optional.of(new CommitRules(nodes, now));
+        }
+        if (told.status().equals("applied")) {
+            Judge.require(!after.isLocked(), "8 applied, but the device still waits for the decision", scene.device());
+            nodes.forEach(node -> Judge.require(
+                    now != Step.Kind.CONFIRM || keeps.agrees(wanted, node), "8 a confirmed commit is lost", node));
+        }
+        return after.isLocked() ? Optional.of(new CommitRules(nodes, now)) : Optional.empty();
+    }
+}
