@@ -1,5 +1,11 @@
 package dev.trimtab.southbound.apply;
 
+import com.google.common.collect.Sets;
+import java.util.Collections;
+import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.southbound.diff.UserOrder;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -190,8 +196,8 @@ public final class ReadBack {
         var comparison = new Comparison(
                 intended,
                 present,
-                list -> LeafListValues.isShared(list, claims)
-                        || (plan.isWhole() && memory.isShared(list.instance().path())));
+                list -> (LeafListValues.isShared(list, claims)
+                        || (plan.isWhole() && memory.isShared(list.instance().path()))) && !hasRemovedValue(list.instance(), plan, present));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
         Map<Path, LeftBehind> kept = new LinkedHashMap<>();
@@ -204,7 +210,7 @@ public final class ReadBack {
                                 .ifPresent(shown -> facts.add(Fact.of(Kind.KEPT, node, shown))));
             }
         });
-        List<Path> differing = new ArrayList<>();
+        List<Path> differing = new ArrayList<>(keptOfOthers(plan, present, kept.keySet()));
         List<Path> unknown = new ArrayList<>();
         for (Edit.Put edit : comparison.differences()) {
             Path path = edit.path();
@@ -312,6 +318,34 @@ public final class ReadBack {
                                                 .leftovers(old, node)
                                                 .findAny()
                                                 .isPresent())));
+    }
+
+    /** The nodes of others that the plan deletes, and that the device still shows as before. */
+    private static List<Path> keptOfOthers(Plan plan, PresentTree present, Set<Path> named) {
+        LoadedModel model = plan.to().model();
+        Stream<Edit> overwritten = plan.conflicts().stream()
+                .filter(node -> node.kind() == Overwritten.Kind.VALUE)
+                .map(node -> new Edit.Delete(node.path(), node.text()));
+        return Stream.concat(overwritten, plan.corrected().stream())
+                .filter(edit -> edit instanceof Edit.Delete && Nodes.at(plan.to(), edit.path()).isEmpty()
+                        && !Nodes.isWithin(edit.path(), Sets.union(named, plan.leftBehind().keySet())))
+                .filter(edit -> PathResolver.expand(model, edit.path(), present.root()).stream().anyMatch(shown -> {
+                    SchemaNode schema = shown.instance().schema();
+                    NormalizedNode old = TreeEdits.decode(model, shown.instance(), String.valueOf(edit.before()));
+                    return Nodes.isValue(schema)
+                            ? UserOrder.isSame(old, shown.node()) && !Nodes.isDefault(schema, old)
+                            : Nodes.leaves(shown.node()) >= Nodes.leaves(old);
+                }))
+                .map(Edit::path)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a leaf-list still has a value that the plan takes out of it. */
+    private static boolean hasRemovedValue(Instance list, Plan plan, PresentTree present) {
+        return !Collections.disjoint(
+                Sets.difference(LeafListValues.sent(list, plan.from()), LeafListValues.sent(list, List.of(plan.to()))),
+                LeafListValues.sent(list, List.of(Nodes.with(plan.to(), present.tree()))));
     }
 
     /** What the device shows in the entries that it did not have before, also nodes that the model does not know, and the leaves that it changed in others. */

@@ -126,7 +126,7 @@ public final class DevicePreview {
             add(ownedLists(), all);
         }
         add(
-                PriorState.returning(state().records().prior(), change, present).stream()
+                PriorState.returning(state(), change, present).stream()
                         .filter(saved -> !planner.cannotReturn(saved, present))
                         .map(saved -> returns(
                                 saved.instance().path(),

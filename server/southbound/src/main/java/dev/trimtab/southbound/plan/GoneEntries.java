@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.model.PathElement;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -159,22 +160,30 @@ final class GoneEntries {
                 .filter(at -> UserOrder.isList(at) || UserOrder.isEntry(at))
                 .map(at -> Nodes.list(at.path()))
                 .distinct()
-                .map(list -> saved.stream()
-                        .filter(node -> node.kind() == Kind.ORDER && node.path().equals(list))
-                        .findFirst()
-                        .orElseGet(() -> ChangedNodes.order(intended, list, list)))
-                .flatMap(order -> order.text().lines().map(Path::parse))
+                .flatMap(list -> rewrittenWith(list, saved, intended))
+.distinct()
                 .filter(entry -> !entry.hasWildcard() && isGone(PathResolver.logged(intended.model(), entry), intended))
                 .toList();
         return !lost.isEmpty() && state.history().undoesDifference(undo) ? lost : List.of();
     }
 
+    /** The entries that a list had at the device. At an exclusive one, all that is beside the list is written again too. */
+    private Stream<Path> rewrittenWith(Path list, List<Node> saved, TargetSnapshot intended) {
+        Node order = saved.stream()
+                .filter(node -> node.kind() == Kind.ORDER && node.path().equals(list))
+                .findFirst()
+                .orElseGet(() -> ChangedNodes.order(intended, list, list));
+        Stream<Path> beside = Nodes.at(intended, list.parent().child(PathElement.ANY)).stream()
+                .filter(node -> state.policy().isExclusive() && !Nodes.isDefault(node.instance().schema(), node.node()))
+                .map(node -> node.instance().path())
+                .filter(node -> !Nodes.isWithin(node, list));
+        return Stream.concat(order.text().lines().map(Path::parse), beside);
+    }
+
     /** Whether a node is such an entry, or is in one. */
-    boolean contains(Instance node, List<TargetSnapshot> sent) {
-        boolean wasSent = !sent.isEmpty()
-                && sent.stream().allMatch(one -> one.read(node.id()).isPresent());
-        return (wasSent && Nodes.isEntity(node) && isGone(node, sent.getLast()))
-                || around(node.path(), sent).isPresent();
+    boolean contains(Instance node, TargetSnapshot sent) {
+        return (sent.read(node.id()).isPresent() && Nodes.isEntity(node) && isGone(node, sent))
+                || around(node.path(), List.of(sent)).isPresent();
     }
 
     /** The outermost entry around a node that all of some configurations have, and that the device is known to lack. */

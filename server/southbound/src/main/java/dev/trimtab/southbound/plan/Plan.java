@@ -75,8 +75,11 @@ public record Plan(
 
     /** A value of others stays where both ends of the route have the same, and where ours is not deleted after all. */
     private boolean reaches(Node value, boolean isGone) {
-        return !value.path().equals(value.cause())
-                || (isGone ? change.removals().anyMatch(path -> Nodes.overlap(path, value.path())) : writes(value.path()));
+        if (!isGone) {
+            return writes(value.path());
+        }
+        return change.removals().anyMatch(path -> Nodes.overlap(path, value.path()))
+                || !Nodes.at(to(), value.cause()).isEmpty();
     }
 
     private boolean creates(Path entry) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.records.DeliveryState;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -82,13 +83,14 @@ public final class PriorState {
     }
 
     /** The saved nodes that a change of a dry run would bring back. */
-    public static List<Match> returning(PriorValues prior, TargetChange change, TargetSnapshot present) {
-        return prior.read().isEmpty() ? List.of() : new PriorState(present, change, prior).restored();
+    public static List<Match> returning(DeliveryState state, TargetChange change, TargetSnapshot present) {
+        return state.records().prior().read().isEmpty() ? List.of() : new PriorState(present, change, state).restored();
     }
 
     /** Creates the state for a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
-    private PriorState(TargetSnapshot present, TargetChange change, PriorValues prior) {
-        this.sent = List.of(present);
+    private PriorState(TargetSnapshot present, TargetChange change, DeliveryState state) {
+        PriorValues prior = state.records().prior();
+        this.sent = Route.allSent(state);
         this.claims = Claims.NONE;
         this.intended = Nodes.edited(
                 present,
@@ -98,7 +100,7 @@ public final class PriorState {
                         .toList());
         this.values = new LinkedHashMap<>(prior.read());
         this.positions = prior.positions();
-        values.values().removeIf(saved -> saved.cover() == Cover.NOTHING);
+        forget(Maps.filterEntries(values, one -> one.getValue().cover() == Cover.NOTHING || !wasSentOver(one.getKey(), one.getValue())));
         values.replaceAll((node, saved) -> {
             boolean staysOwned = PriorValues.isOfOwnedList(node, saved)
                     && !TargetChange.RELEASED.equals(

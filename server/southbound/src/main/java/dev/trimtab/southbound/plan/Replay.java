@@ -506,6 +506,14 @@ public final class Replay {
                         unwritten,
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
+        List<Node> surplus = savings.values().stream()
+                .flatMap(saving -> saving.nodes().stream().flatMap(List::stream))
+                .filter(shown -> shown.kind() == Kind.VALUE
+                        && from.stream().allMatch(one -> Nodes.at(one, shown.path()).isEmpty())
+                        && wanted.stream().anyMatch(back -> back.kind() == Kind.ABSENT && back.path().equals(shown.path())))
+                .toList();
+        // The route has to start at a value of others, so that an undo which restores its absence deletes it.
+        result = result.between(surplus, List.of(), List.of(), surplus.stream().map(Node::path).toList());
         if (!lost.isEmpty() && !result.route().isWhole()) {
             result = result.lacking(lost, intended, lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
         }

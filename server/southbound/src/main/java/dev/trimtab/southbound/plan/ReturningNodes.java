@@ -53,7 +53,7 @@ final class ReturningNodes {
                 && intended.read(at.id()).isEmpty()
                 && (Nodes.otherCases(intended.model(), at).stream()
                                 .anyMatch(other -> afterwards.read(other.id()).isPresent())
-                        || (Route.haveModel(from, intended) && gone.contains(at, from))
+                        || (!from.isEmpty() && Route.haveModel(from, intended) && gone.contains(at, from.getLast()))
                         || isTaken(at, isDisplaced ? node.text() : null, sent));
     }
 

@@ -318,7 +318,7 @@ public final class SharedDeviceDiff {
 
     /** The values of others that it writes back, so that they are read back too. Entries are left out, since they have no place in our order. */
     List<Node> ofOthers() {
-        return writtenBack()
+        return Stream.concat(leafLists.shared().stream(), writtenBack())
                 .filter(one -> !one.instance().isEntry())
                 .map(one -> new Node(one.instance().path(), Overwritten.Kind.VALUE, JsonWriter.text(one.instance().schema(), one.node()), one.instance().path()))
                 .toList();

@@ -61,6 +61,7 @@ public final class SharedLeafLists {
     private final PriorPositions positions;
     private final SetMultimap<Path, String> prior = HashMultimap.create();
     private final List<Node> keptDrift = new ArrayList<>();
+    private final List<Match> shared = new ArrayList<>();
     private final Set<Path> inPlace = new HashSet<>();
     private final List<Edit> unread = new ArrayList<>();
 
@@ -110,10 +111,9 @@ public final class SharedLeafLists {
                 Optional<NormalizedNode> theirs = present.flatMap(
                         tree -> tree.tree().readNode(list.instance().id()));
                 if (theirs.isPresent()) {
-                    edits.add(new Edit.Put(
-                            list.instance().path(),
-                            JsonWriter.text(list.instance().schema(), merged(list, theirs.get())),
-                            null));
+                    var all = new Match(list.instance(), merged(list, theirs.get()));
+                    shared.add(all);
+                    edits.add(new Edit.Put(list.instance().path(), JsonWriter.text(list.instance().schema(), all.node()), null));
                 }
             }
         }
@@ -166,6 +166,11 @@ public final class SharedLeafLists {
     /** The edits that take the unchanged leaf-lists out of a change, where the values of others could not be read. */
     List<Edit> unread() {
         return unread;
+    }
+
+    /** The shared leaf-lists, with the values of others. */
+    List<Match> shared() {
+        return shared;
     }
 
     List<Node> keptDrift() {

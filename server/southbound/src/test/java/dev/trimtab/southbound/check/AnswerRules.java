@@ -50,13 +50,20 @@ record AnswerRules(Round round, Promise promise) {
         }
     }
 
+    /** The check's hashes have no salt, so a password that is set again looks as if the device had ignored it. */
+    private boolean hasEarlierHash() {
+        List<Statement> named = round.told().from(Statement.Source.DIFFERENCE);
+        return !named.isEmpty()
+                && named.stream().allMatch(one -> one.place().endsWith("/password") && round.had().agrees(round.has(), one.place()));
+    }
+
     private void judgeStatus(String status) {
         Values has = round.has();
         List<String> broken = promise.brokenBy(has);
         boolean isAsPromised = broken.isEmpty() && promise.misplacedIn(has).isEmpty();
         switch (status) {
             case "applied" -> require(isAsPromised, "5 applied, but the device differs", broken);
-            case "differs" -> require(round.isIgnored(), "5 differs, but the device has taken it", round.told());
+            case "differs" -> require(round.isIgnored() || hasEarlierHash(), "5 differs, but the device has taken it", round.told());
             default -> {
                 // A value that the device has never shown may be one that it hides.
                 List<String> shown = broken.stream()

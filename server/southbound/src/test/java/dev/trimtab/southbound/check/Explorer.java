@@ -97,7 +97,7 @@ final class Explorer {
                     if (stopsAtFirst && !findings.isEmpty()) {
                         return;
                     }
-                    if (isIdle(from.getValue().steps(), step)) {
+                    if (isIdle(from.getValue().steps(), step) || !mayFollow(from.getValue(), step)) {
                         continue;
                     }
                     if (left == 0) {
@@ -140,6 +140,25 @@ final class Explorer {
                 && before.getLast().kind().isFault()
                 && idleFaults.getOrDefault(with(before.subList(0, before.size() - 1), step), Set.of())
                         .contains(before.getLast().kind());
+    }
+
+    /**
+     * After a Set that the device has ignored, only the undo of that change is tried. The server takes a value that has never arrived for
+     * one that the device hides, and the rules for such a device are not checked here.
+     */
+    private static boolean mayFollow(World from, Step step) {
+        List<Step> ofServer = from.steps().stream().filter(one -> one.kind() != Step.Kind.COLLEAGUE).toList();
+        int ignored = Iterables.indexOf(ofServer, one -> one.kind().isIgnoring());
+        if (ignored < 0 || ignored == ofServer.size() - 1) {
+            return true;
+        }
+        Step.Kind last = from.steps().getLast().kind();
+        return ignored == ofServer.size() - 2
+                && switch (last) {
+                    case SERVICE -> step.kind() == Step.Kind.SERVICE;
+                    case CHANGE, VALUE -> step.equals(new Step(Step.Kind.UNDO, Integer.toString(from.scene().transactions())));
+                    default -> false;
+                };
     }
 
     private static List<Step> with(List<Step> steps, Step last) {

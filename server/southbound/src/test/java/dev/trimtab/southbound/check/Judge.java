@@ -30,9 +30,6 @@ public final class Judge {
     /** The requests that the device has not confirmed. */
     private final List<Request> waiting;
 
-    /** The places that the server takes for hidden, since the device has ignored what it was sent there. */
-    private final Set<String> unshown;
-
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
 
@@ -64,7 +61,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
- this.unshown = new TreeSet<>();
+ 
     }
 
     Judge(Judge other) {
@@ -73,7 +70,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
- this.unshown = new TreeSet<>(other.unshown);
+ 
         this.fault = other.fault;
         this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
@@ -81,7 +78,7 @@ public final class Judge {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + unshown + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     String historyKey() {
@@ -96,13 +93,11 @@ public final class Judge {
         }
         if (step.kind() != Step.Kind.COLLEAGUE) {
             note(step, before, told, after);
-            judge(new Round(setting, step, fault, before, told, after, List.copyOf(waiting), effects, unshown));
- told.from(Statement.Source.UNSHOWN).forEach(one -> unshown.add(one.place()));
+            judge(new Round(setting, step, fault, before, told, after, List.copyOf(waiting), effects));
             if (told.isConfirmed()) {
                 waiting.clear();
             }
             fault = null;
-            unshown.removeIf(place -> after.configuration().nodes().stream().noneMatch(node -> Values.isWithin(node, place)));
         }
         judgeState(after);
     }
@@ -271,6 +266,7 @@ Values has = round.has();
                             && before.state().sync().matches("refused|pending"));
             require(
                     isForced
+                            || round.isIgnored()
                             || waiting.stream().anyMatch(one -> !one.isImport() && !one.before().equals(one.after()))
                             || lost <= 3
                             || 2 * lost <= had.nodes().size(),

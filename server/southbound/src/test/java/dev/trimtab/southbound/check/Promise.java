@@ -33,11 +33,10 @@ final class Promise {
         List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
         statements.forEach(one -> nodes.addAll(one.after().values().nodes()));
         nodes.forEach(this::addDifference);
-        for (Statement statement : statements) {
-            // A result cannot take back what the preview has promised.
-            if (statement.source() != Statement.Source.RESULT || !round.isFresh()) {
-                add(statement);
-            }
+        statements.stream().filter(one -> one.source() != Statement.Source.RESULT).forEach(this::add);
+        // A result cannot take back what the preview of its own step has promised.
+        if (!round.isFresh() || !round.hasNewTransaction()) {
+            round.told().from(Statement.Source.RESULT).forEach(this::add);
         }
         nodes.forEach(this::addUnseen);
         addImplied();
@@ -86,7 +85,7 @@ final class Promise {
             case PREVIEW, WARNING -> round.isFresh() || round.isNewest(statement);
             case PLAN -> round.isFresh() && !mayStay;
             case AUDIT -> !round.changes(node) && !mayStay; // it compares with what was sent before
-            case RESULT, UNSHOWN, DIFFERENCE -> false;
+            case RESULT, DIFFERENCE -> false;
         };
     }
 
@@ -110,7 +109,12 @@ final class Promise {
                         put(node, had.get(node), isBinding);
                     }
                 }
-                case UNSAID, ORDER, OTHER -> {}
+                case UNSAID -> {
+                    if (statement.source() == Statement.Source.RESULT && round.wanted().has(node)) {
+                        put(node, round.wanted().get(node), false); // it is named as overwritten
+                    }
+                }
+                case ORDER, OTHER -> {}
             }
         }
     }
@@ -124,7 +128,7 @@ final class Promise {
         String wanted = round.wanted().get(node);
         boolean isBlind = round.isUnread() || (round.fault() == Step.Kind.LOST_ANSWER && !round.isFresh());
         // A correction is logged with what it has found, once the device has confirmed it.
-        if ((round.corrects() && isBlind) || round.isUnshown(node)) {
+        if ((round.corrects() && isBlind) || (round.isUnread() && Values.isEntry(node) && isChangedIn(node))) {
             put(node, wanted, false);
         }
         // A leaf-list is written as a whole.
@@ -135,7 +139,8 @@ final class Promise {
             if (one.undone() == Request.SERVICE && one.changes(node) && outlastsService(node, one)) {
                 put(node, had.get(node), false);
             }
-            if (one.undone() != 0 && one.sight() == Request.Sight.NONE) {
+            boolean undoesLoss = round.undoneBy(one).filter(Effect::isPartial).isPresent();
+            if (undoesLoss || (one.undone() != 0 && one.sight() == Request.Sight.NONE)) {
                 round.undoneBy(one)
                         .ifPresentOrElse(
                                 undone -> put(node, undone.before().get(node), false),
@@ -152,6 +157,10 @@ final class Promise {
                         && (round.isUnread()
                                 || had.nodes().stream()
                                         .anyMatch(inner -> Values.isWithin(inner, entry) && !deletion.before().has(inner))));
+    }
+
+    private boolean isChangedIn(String entry) {
+        return round.wanted().has(entry) && nodes.stream().anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
     }
 
     private boolean isListChanged(String member) {
@@ -212,7 +221,8 @@ final class Promise {
                         && (!one.before().hasOrderOf(one.after())
                                 || !one.before().rules().containsAll(one.after().rules())));
         if (!wanted.has(rule) || !wanted.has(other)) { // the configuration gives a colleague's rule no place
-            return !had.precedes(other, rule) || isReordered || round.corrects();
+            return !had.precedes(other, rule) || isReordered || round.corrects()
+                    || round.statements().stream().anyMatch(one -> one.after().kind() == Kind.ORDER);
         }
         if (!had.has(rule) || !had.has(other)) {
             return wanted.precedes(rule, other) || !had.hasOrderOf(wanted) || round.isUnread();

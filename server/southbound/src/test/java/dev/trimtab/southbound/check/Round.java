@@ -4,7 +4,6 @@ import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waiting the requests, the oldest first. One that this step has made is the last
  * @param effects by the numbers of the transactions
- * @param unshown the places at which a result has said that the device does not show what it was sent
  */
 record Round(
         Setting setting,
@@ -23,8 +21,7 @@ record Round(
         Told told,
         Judge.Scene after,
         List<Request> waiting,
-        Map<Integer, Effect> effects,
- Set<String> unshown) {
+        Map<Integer, Effect> effects) {
     /** The device before the step. */
     Values had() {
         return before.device().effective();
@@ -45,7 +42,7 @@ record Round(
 
     /** Whether the device acknowledges a Set of which it leaves something out. */
     boolean isIgnored() {
-        return fault == Step.Kind.IGNORED_SET || fault == Step.Kind.IGNORED_UPDATES;
+        return fault != null && fault.isIgnoring();
     }
 
     /** Whether the configuration may be written as a whole. */
@@ -84,10 +81,6 @@ record Round(
     @SuppressWarnings("ReferenceEquality") // an earlier preview may have said the same
     boolean isNewest(Statement statement) {
         return told.statements().stream().anyMatch(one -> one == statement);
-    }
-
-    boolean isUnshown(String node) {
-        return unshown.stream().anyMatch(place -> Values.isWithin(node, place));
     }
 
     Optional<Effect> undoneBy(Request undo) {

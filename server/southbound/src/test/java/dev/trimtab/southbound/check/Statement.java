@@ -28,8 +28,6 @@ public record Statement(Source source, String place, Content before, Content aft
         AUDIT,
         /** The result names the place as overwritten, or as left behind. It has no values. */
         RESULT,
-        /** The result says that the device does not show it. */
-        UNSHOWN,
         /** The result says that the device has something else there than it was sent. */
         DIFFERENCE
     }
@@ -80,7 +78,6 @@ public record Statement(Source source, String place, Content before, Content aft
         return Streams.concat(
                         result.overwritten().stream().map(path -> named(Source.RESULT, path, OTHER)),
                         result.differing().stream().map(path -> named(Source.DIFFERENCE, path, UNSAID)),
-                        result.unknown().stream().map(path -> named(Source.UNSHOWN, path, UNSAID)),
                         leftBehind)
                 .toList();
     }

@@ -41,6 +41,10 @@ public record Step(Kind kind, String argument) {
         /** The device carries a Set out, and answers with an error. */
         FALSE_REFUSAL;
 
+        boolean isIgnoring() {
+            return this == IGNORED_SET || this == IGNORED_UPDATES;
+        }
+
         boolean isCorrection() {
             return this == CORRECT || this == FORCE;
         }

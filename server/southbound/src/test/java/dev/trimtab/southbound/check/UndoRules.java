@@ -59,15 +59,15 @@ record UndoRules(Round round, Effect undone) {
                     case WARNING -> one.after().kind() != Kind.UNSAID;
                     case AUDIT, DIFFERENCE -> true;
                     case RESULT -> round.isUnread() && one.after().kind() == Kind.REST;
- case PREVIEW, PLAN, UNSHOWN -> false;
+ case PREVIEW, PLAN -> false;
                 });
     }
 
-    /** Whether the entry or the choice around a node is as the change left it. */
+    /** Whether the entry, leaf-list or choice around a node is as the change left it. */
     private boolean isSurrounded(String node) {
         String around = Values.isEntry(node)
                 ? node
-                : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
+                : node.contains("[.=") ? node.substring(0, node.indexOf("[.=")) : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
         return around.equals("/box")
                 || round.had().differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
     }

@@ -56,7 +56,7 @@ record WriteRules(Round round, Promise promise) {
             wanted.nodes().stream()
                     .filter(inner -> Values.isWithin(inner, node))
                     .forEach(inner ->
-                            require(has.has(inner) || isSaid(inner, Kind.NOTHING), "2 a part of an entry is created", inner));
+                            require(has.has(inner) || isSaid(inner, Kind.NOTHING) || isSaid(inner, Kind.VALUE), "2 a part of an entry is created", inner));
         }
         String rule = Values.entryAround(node).filter(Values::isRule).orElse("");
         require(
