@@ -166,6 +166,7 @@ final class CheckLine implements Backend {
         public void set(BackendChange change, Duration within) throws BackendRefusedException, BackendUnavailableException {
             lock();
             rollback = values();
+            holder = Holder.ALIVE;
             try {
                 device.set(change);
             } catch (BackendRefusedException e) {

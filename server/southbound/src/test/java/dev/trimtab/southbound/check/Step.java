@@ -55,6 +55,10 @@ public record Step(Kind kind, String argument) {
             return this == CONFIRM || this == CANCEL || this == EXPIRE;
         }
 
+        boolean isIgnoring() {
+            return this == IGNORED_SET || this == IGNORED_UPDATES;
+        }
+
         boolean isCorrection() {
             return this == CORRECT || this == FORCE;
         }
