@@ -36,7 +36,9 @@ enum Release {
     /** On the way to 0.6.0. */
     FORMAT_7("b2d8159d", 6),
     /** 0.6.0, which has format 7 too. */
-    VERSION_0_6_0("d74c4c45", 7);
+    VERSION_0_6_0("d74c4c45", 7),
+    /** 0.7.0, likewise. */
+    VERSION_0_7_0("a0b89aba", 8);
 
     private static final int BLOCK_BYTES = 1 << 16;
 
@@ -49,12 +51,12 @@ enum Release {
         this.number = number;
     }
 
-    /** The recordings from {@code first} on. Those on the way to a release with the same format are left to the thorough run. */
+    /** The recordings from {@code first} on. Those whose format a later release has too are left to the thorough run. */
     static Stream<Release> since(Release first) {
         return Stream.of(values())
                 .filter(release -> release.compareTo(first) >= 0)
                 .filter(release -> Scale.isThorough()
-                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7).contains(release));
+                        || !Set.of(FORMAT_4, FORMAT_6, FORMAT_7, VERSION_0_6_0).contains(release));
     }
 
     /** The host at which the recorded server calls its backends. */
