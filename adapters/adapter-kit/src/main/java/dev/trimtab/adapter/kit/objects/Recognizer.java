@@ -62,9 +62,6 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         private volatile boolean isAnother;
         private boolean isTrusted;
 
-        /** The target for which a person has trusted it, while strays are left to claim. */
-        private volatile @Nullable TargetId trustedFor;
-
         private volatile Instant searchAt = Instant.MIN;
         private final AtomicInteger searches = new AtomicInteger();
 
@@ -73,6 +70,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
 
         Known(URI system) {
             this.system = system;
+            this.isTrusted = routes.trustedFor(system).isPresent();
             this.leave = neighbours.add(ProxiedUri.proxy(system).orElse(""), this);
         }
 
@@ -111,7 +109,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
         this.health = health;
         this.neighbours = neighbours;
         this.routes = new Routes(storage);
-        this.strays = new Strays(ledgers);
+        this.strays = new Strays(ledgers, routes, client.kinds());
         this.evidence = new Evidence(client, ledgers, routes, hosts, strays);
     }
 
@@ -333,7 +331,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
             routes.forget(system);
             known.isAnother = false;
             known.isTrusted = true;
-            known.trustedFor = alarm(target, system).isPresent() ? target : null;
+            routes.setTrustedFor(system, alarm(target, system).isPresent() ? target : null);
         }
         searchSoon();
         health.recognised(system);
@@ -346,12 +344,12 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     void finishTrust(TargetId target, URI system) throws BackendException {
         Known known = systems.get(system);
         if (known != null
-                && target.equals(known.trustedFor)
+                && routes.trustedFor(system).equals(Optional.of(target))
                 && !evidence.shown(target, system, evidence.own(system).toList())
                         .isEmpty()) {
             synchronized (known) {
                 strays.claim(target, system, evidence);
-                known.trustedFor = null;
+                routes.setTrustedFor(system, null);
             }
         }
     }
@@ -395,6 +393,7 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
     /** Forgets a system at which no target has objects any more. */
     void forget(URI system) {
         try {
+            strays.set(system, Stream.empty());
             routes.forget(system);
         } catch (BackendUnavailableException e) {
             log.atWarn()
@@ -402,7 +401,6 @@ final class Recognizer implements AllowedHosts, AutoCloseable {
                     .addKeyValue("reason", e.reason())
                     .log("the identity of an unused system stays stored");
         }
-        strays.set(system, Stream.empty());
         Optional.ofNullable(systems.get(system)).ifPresent(known -> known.isAnother = false);
         health.recognised(system);
     }

@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -15,18 +16,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The objects that were meant for one system, and are at another one too. Thread-safe. */
+/** The objects that were meant for one system, and are at another one too. They are stored, since a system may stop listing them. Thread-safe. */
 final class Strays {
     /** How many of each kind a search finds. */
     static final int FOUND_MAX = BulkWriter.PORTION_MAX;
 
     private final Ledgers ledgers;
+    private final Routes routes;
 
     /** Maps each wrong system to its stray objects, under the keys that they have at the right system. */
     private final Map<URI, Set<ObjectKey>> found = new ConcurrentHashMap<>();
 
-    Strays(Ledgers ledgers) {
+    Strays(Ledgers ledgers, Routes routes, List<ObjectKind> kinds) {
         this.ledgers = ledgers;
+        this.routes = routes;
+        found.putAll(routes.strays(kinds));
     }
 
     boolean isAnywhere(ObjectKey key) {
@@ -45,9 +49,10 @@ final class Strays {
                 .toList();
     }
 
-    void set(URI system, Stream<WantedObject> objects) {
+    void set(URI system, Stream<WantedObject> objects) throws BackendUnavailableException {
         Set<ObjectKey> keys = objects.map(WantedObject::key).collect(Collectors.toSet());
         found.compute(system, (_, _) -> keys.isEmpty() ? null : keys);
+        routes.setStrays(system, keys);
     }
 
     /**
