@@ -453,6 +453,9 @@ public final class BackendController implements Controller {
 
     /** Gives the backend its configuration again, also if it is held. */
     void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
+        if (hold.mayBeAnother()) {
+            new BackendRecords(shared.store(), id).trusted().forget();
+        }
         watch().ifPresentOrElse(
                         drift -> drift.correct(user, mayDeleteMost), () -> backlog.correct(user, mayDeleteMost));
         hold.correct(freesValues);

@@ -78,6 +78,16 @@ final class ConfiguredRouter implements AutoCloseable {
               container keystore {
                 container asymmetric-keys { list asymmetric-key { key name; leaf name { type string; } leaf key { type string; } } }
               }
+              identity component;
+              identity CHASSIS { base component; }
+              identity FAN { base component; }
+              container components {
+                list component {
+                  key name;
+                  leaf name { type string; }
+                  container state { config false; leaf type { type identityref { base component; } } leaf serial-no { type string; } }
+                }
+              }
               typedef word { type string { length 1..12; } }
             }
             """;
@@ -91,6 +101,7 @@ final class ConfiguredRouter implements AutoCloseable {
     final TestServer server = new TestServer(MODELS);
     Southbound southbound = new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "one");
     private final Map<String, FakeBackend> devices = new ConcurrentHashMap<>();
+    private final Map<String, String> aliases = new ConcurrentHashMap<>();
     private final AtomicLong sessions = new AtomicLong();
 
     ConfiguredRouter(String policy) {
@@ -104,7 +115,8 @@ final class ConfiguredRouter implements AutoCloseable {
 
     /** The device "first" has a configuration, "second" has another host name, and all others are empty. */
     private Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
-        FakeBackend next = devices.compute(settings.addresses().getFirst(), (address, known) -> {
+        String dialled = settings.addresses().getFirst();
+        FakeBackend next = devices.compute(aliases.getOrDefault(dialled, dialled), (address, known) -> {
             if (known != null) {
                 return known.again(settings, onSession);
             }
@@ -142,6 +154,11 @@ final class ConfiguredRouter implements AutoCloseable {
 
     FakeBackend device(String address) {
         return await().atMost(LONG).pollDelay(Duration.ZERO).until(() -> devices.get(address), Objects::nonNull);
+    }
+
+    /** Gives a device a second address. */
+    void alias(String address, String device) {
+        aliases.put(address, device);
     }
 
     void away() {

@@ -13,6 +13,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -88,6 +89,14 @@ public final class FakeBackend implements Backend {
     volatile boolean readsTimeOut;
     volatile String identity = "";
 
+    /** The JSON of its state, by the name of the top node. */
+    final Map<String, String> state = new ConcurrentHashMap<>();
+
+    final AtomicInteger stateReads = new AtomicInteger();
+
+    /** Whether it resets the read of a node that it does not have. */
+    volatile boolean resetsAbsent;
+
     /** An update with this text ends the session. */
     public volatile @Nullable String fatalText;
 
@@ -116,6 +125,7 @@ public final class FakeBackend implements Backend {
         var next = new FakeBackend(model, tree, other, listener);
         next.habit = habit;
         next.identity = identity;
+        next.state.putAll(state);
         next.hidden.addAll(hidden);
         return next;
     }
@@ -411,6 +421,9 @@ public final class FakeBackend implements Backend {
         if (concealed) {
             throw new BackendRefusedException("it has no Get");
         }
+        if (resetsAbsent && at(at.toString()).isEmpty()) {
+            throw BackendUnavailableException.reset("it has reset the call");
+        }
         Instance node = PathResolver.resolve(model, at);
         var shown = new TreeDraft(tree.takeSnapshot().newModification());
         Sets.union(hidden, unreadable).forEach(path -> TreeEdits.delete(shown, model, Path.parse(path)));
@@ -424,6 +437,16 @@ public final class FakeBackend implements Backend {
                 .toList();
         duringNextRead.getAndSet(() -> {}).run();
         return readings;
+    }
+
+    @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException {
+        stateReads.incrementAndGet();
+        String json = state.get(top.name());
+        if (json == null) {
+            throw new BackendRefusedException("it has no such state");
+        }
+        return List.of(new Reading(top.path(), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.runtime.CloseStack;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
@@ -28,6 +29,7 @@ class RecognitionTest {
 
     private final CloseStack parts = new CloseStack();
     private ConfiguredRouter router = parts.keep(new ConfiguredRouter("correct"));
+    private int changes;
 
     @AfterEach
     void close() {
@@ -68,11 +70,11 @@ class RecognitionTest {
     void deviceOfAnotherTargetIsToldNoTermAndIsServedOnceItIsTrusted() {
         router.set(PORT + "/text", "'ours'");
         String theirs = addNeighbour("{'port':[{'name':'uplink','text':'theirs'}]}");
-        int changes = router.device().changes().size();
+        int before = router.device().changes().size();
         answer(theirs, "");
 
         router.awaitState("held", "another");
-        assertThat(router.device().changes()).hasSize(changes);
+        assertThat(router.device().changes()).hasSize(before);
         assertThatThrownBy(() -> correct(new Request("", false, Access.UNDECIDED, false, false, "other")))
                 .hasMessageContaining("can be trusted");
         correct(new Request("", false, Access.UNDECIDED, false, false, "router"));
@@ -121,6 +123,156 @@ class RecognitionTest {
         router.awaitState("in-sync");
         answer("{}", "reinstalled");
         await().until(() -> router.device().configuration().contains("ours"));
+    }
+
+    @Test
+    void knownDifferenceIsNoEvidenceAtANewHostKeyAlsoAfterARestart() {
+        reportColleaguesMtu();
+
+        router.away();
+        router.device().identity = "renewed";
+        router.restart();
+
+        assertServedWithColleaguesMtu();
+        answer(router.device().configuration().replace("1400", "1300"), "third");
+        router.awaitState("held", "another");
+    }
+
+    @Test
+    void knownDifferenceIsNeitherEvidenceNorOverwrittenAtANewAddress() {
+        reportColleaguesMtu();
+        router.alias("moved", "first");
+
+        router.setting("address", "'moved'");
+
+        await().until(() -> router.device().settings().addresses().contains("moved"));
+        assertServedWithColleaguesMtu();
+    }
+
+    @Test
+    void knownDifferenceIsNoEvidenceOfATwin() {
+        addNeighbour("{'port':[{'name':'mgmt','mtu':1400}]}");
+        reportColleaguesMtu();
+
+        answer(router.device().configuration(), "first");
+        assertServedWithColleaguesMtu();
+
+        router.away();
+        router.device().remove("/net/host");
+        router.back();
+        assertServedWithColleaguesMtu();
+    }
+
+    @Test
+    void twinWithAnotherSerialNumberIsNoSuspect() {
+        router = parts.keep(new ConfiguredRouter("report"));
+        router.set(PORT + "/mtu", "9000");
+        addNeighbour("{'port':[{'name':'mgmt','mtu':1400}]}");
+        FakeBackend twin = router.device("third");
+        showSerial(twin, "B", "fan");
+        twin.connect(1000);
+        router.result(router.server.commit(TestServer.update(NEIGHBOUR, PORT + "/enabled", "true")));
+        router.away();
+        showSerial(router.device(), "A", "fan");
+
+        answer(router.device().configuration().replace("9000", "1400"), "");
+
+        assertServedWithColleaguesMtu();
+    }
+
+    @Test
+    void otherSerialNumberCountsAsANewHostKey() {
+        router.set("/net/host", "'berlin'");
+        String own = router.device().configuration();
+        String theirs = own.replace("berlin", "rome");
+        answerWithSerial(theirs, "A", "one");
+        await().until(() -> router.device().configuration().contains("berlin"));
+        answerWithSerial(theirs, "A", "a new fan");
+        await().until(() -> router.device().configuration().contains("berlin"));
+
+        router.away();
+        showSerial(router.device(), "B", "one");
+        router.device().configure("/", theirs);
+        router.restart();
+        router.awaitState("held", "another", "serial number");
+        router.drift();
+        assertThat(router.device().changes()).isEmpty();
+        assertThat(router.device().stateReads).hasValue(1);
+
+        answerWithSerial(own, "A", "one");
+        router.awaitState("in-sync");
+        answerWithSerial(theirs, "B", "one");
+        router.awaitState("held", "another");
+        router.device().connect(0);
+        correct(BY_NAME);
+        router.back();
+        await().until(() -> router.device().configuration().contains("berlin"));
+        answerWithSerial(own.replace("berlin", "oslo"), "A", "one");
+        router.awaitState("held", "another");
+    }
+
+    @Test
+    void missingSerialNumberIsNoChangeAndKeepsTheStoredOne() {
+        router.away();
+        showSerial(router.device(), "A", "fan");
+        router.back();
+        router.set("/net/host", "'berlin'");
+        router.awaitState("in-sync");
+        String theirs = router.device().configuration().replace("berlin", "rome");
+
+        router.device().state.clear();
+        answer(theirs, "");
+        await().until(() -> router.device().configuration().contains("berlin"));
+
+        answerWithSerial(theirs, "B", "fan");
+        router.awaitState("held", "another");
+    }
+
+    @Test
+    void otherSerialNumberHoldsADeviceThatCannotBeCompared() {
+        router.set("/net/host", "'berlin'");
+        answerWithSerial(router.device().configuration(), "A", "fan");
+        router.awaitState("in-sync");
+        router.device().readsTimeOut = true;
+
+        answerWithSerial(router.device().configuration(), "B", "fan");
+        router.awaitState("held", "uncompared");
+        router.device().readsTimeOut = false;
+
+        router.awaitState("in-sync");
+    }
+
+    /** A drift check sees that a colleague has changed the MTU. */
+    private void reportColleaguesMtu() {
+        router.setting("drift", "'report'");
+        await().until(() -> router.device().settings().drift().policy() == Policy.REPORT);
+        router.set("/net", "{'host':'berlin','port':[{'name':'mgmt','mtu':9000}]}");
+        answer(router.device().configuration(), "first");
+        router.awaitState("in-sync");
+        router.device().configure(PORT + "/mtu", "1400");
+        await().until(() -> router.drift().equals(List.of(PORT + "/mtu")));
+    }
+
+    private void assertServedWithColleaguesMtu() {
+        String text = "change " + ++changes;
+        router.server.commit(ConfiguredRouter.update(PORT + "/text", "'" + text + "'"));
+        await().until(() -> router.device().configuration().contains(text));
+        router.awaitState("drifted");
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1400");
+    }
+
+    private void answerWithSerial(String configuration, String chassis, String fan) {
+        router.away();
+        showSerial(router.device(), chassis, fan);
+        router.device().configure("/", configuration);
+        router.back();
+    }
+
+    private static void showSerial(FakeBackend device, String chassis, String fan) {
+        device.state.put(
+                "components",
+                json("{'component':[{'name':'box','state':{'type':'net:CHASSIS','serial-no':'%s'}},{'name':'fan','state':{'type':'net:FAN','serial-no':'%s'}}]}"
+                        .formatted(chassis, fan)));
     }
 
     @Test

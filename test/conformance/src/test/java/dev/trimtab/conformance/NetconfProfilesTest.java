@@ -167,6 +167,34 @@ class NetconfProfilesTest {
     }
 
     @Test
+    void routerWithTheSameHostKeyAndAnotherSerialNumberIsHeld() throws Exception {
+        String yang = RouterTarget.yang().replace("container clock {", """
+                identity kind;
+                identity chassis { base kind; }
+                container hardware {
+                  list component {
+                    key name;
+                    leaf name { type string; }
+                    leaf class { type identityref { base kind; } }
+                    leaf serial-num { config false; type string; }
+                  }
+                }
+                container clock {""");
+        String chassis =
+                "<hardware><component><name>box</name><class>chassis</class><serial-num>%s</serial-num></component></hardware>";
+        RouterTarget.addModel(clients, "1.0.1", yang);
+        device = new SimulatedDevice(Vendor.STANDARD, Map.of("router", yang));
+        device.report(chassis.formatted("A"), "");
+        target = RouterTarget.add(clients, "1.0.1", device.credentials(device.port()), device.port(), "");
+        target.apply("PUT", "/configuration", "{'host-name':'berlin'}");
+
+        device.replace("<configuration><host-name>rome</host-name></configuration>", chassis.formatted("B"));
+
+        target.awaitWords(target.entry(), "held", "another", "serial number");
+        assertThat(device.read("running", "//host-name")).containsExactly("rome");
+    }
+
+    @Test
     void observedDeviceIsOnlyRead() throws Exception {
         device = new SimulatedDevice(Vendor.STANDARD, Map.of("router", RouterTarget.yang()));
         device.configure("<clock><zone>CET</zone></clock>");

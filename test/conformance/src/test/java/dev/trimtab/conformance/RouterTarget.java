@@ -19,17 +19,25 @@ record RouterTarget(Clients clients, String name) implements AutoCloseable {
     }
 
     static void addModel(Clients clients) throws IOException {
+        addModel(clients, "1.0.0", yang());
+    }
+
+    static void addModel(Clients clients, String version, String yang) {
         var model = JsonNodeFactory.instance.objectNode();
         model.putArray("source")
                 .addObject()
                 .put("file-name", "router.yang")
                 .put("implemented", true)
-                .put("text", yang());
-        succeeded(clients.rest("PUT", "/api/v1/models/router/1.0.0", model.toString(), ""));
+                .put("text", yang);
+        succeeded(clients.rest("PUT", "/api/v1/models/router/" + version, model.toString(), ""));
     }
 
     /** @param settings more members of the connection, each after a comma */
     static RouterTarget add(Clients clients, JsonNode credentials, int port, String settings) {
+        return add(clients, "1.0.0", credentials, port, settings);
+    }
+
+    static RouterTarget add(Clients clients, String version, JsonNode credentials, int port, String settings) {
         var target = new RouterTarget(clients, "router-" + COUNT.incrementAndGet());
         target.send(
                 "PUT",
@@ -38,8 +46,8 @@ record RouterTarget(Clients clients, String name) implements AutoCloseable {
         target.send(
                 "POST",
                 "/api/v1/targets",
-                "{'name':'%s','model':'router','version':'1.0.0','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}"
-                        .formatted(target.name, port, target.name, settings));
+                "{'name':'%s','model':'router','version':'%s','connection':{'protocol':'netconf','address':'127.0.0.1','port':%d,'credentials':'%s'%s}}"
+                        .formatted(target.name, version, port, target.name, settings));
         return target;
     }
 

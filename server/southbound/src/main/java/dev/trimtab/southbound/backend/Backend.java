@@ -185,6 +185,11 @@ public interface Backend extends AutoCloseable {
         return List.of();
     }
 
+    /** As {@link #read}, of both the configuration and the state of a device at a top node. */
+    default List<Reading> readAll(SchemaNode top) throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
     /**
      * Tells an adapter that the target was removed. It does nothing if it has seen a greater term.
      *

@@ -7,6 +7,7 @@ public final class BackendUnavailableException extends Exception {
     private final boolean unanswered;
     private boolean unfinished;
     private boolean throttled;
+    private boolean reset;
 
     /** The backend has answered that it cannot, or never got the request. */
     public BackendUnavailableException(String reason) {
@@ -31,6 +32,18 @@ public final class BackendUnavailableException extends Exception {
         BackendUnavailableException exception = unfinished("the backend takes no more calls for now: " + reason);
         exception.throttled = true;
         return exception;
+    }
+
+    /** The backend has reset the call without an answer, and the connection has stayed. It may have carried the request out. */
+    public static BackendUnavailableException reset(String reason) {
+        var exception = new BackendUnavailableException(reason, true);
+        exception.reset = true;
+        return exception;
+    }
+
+    /** Whether this exception was made by {@link #reset}. */
+    public boolean isReset() {
+        return reset;
     }
 
     /** Whether this exception was made by {@link #throttled}. */

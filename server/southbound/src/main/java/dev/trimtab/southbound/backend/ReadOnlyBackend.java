@@ -6,6 +6,7 @@ import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -86,6 +87,11 @@ public final class ReadOnlyBackend implements Backend {
     @Override
     public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
         return device.read(places);
+    }
+
+    @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException, BackendUnavailableException {
+        return device.readAll(top);
     }
 
     @Override

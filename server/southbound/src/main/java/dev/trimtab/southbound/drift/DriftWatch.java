@@ -483,6 +483,7 @@ public final class DriftWatch implements Controller {
         List<Edit> unsent = hold.unsentInBackup(context.log(), confirmed, now);
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         boolean hasMoved = hold.compare("").hasMoved();
+        Predicate<Edit> wasKnown = context.records().trusted().knownDifferences();
         Duration pause = switch (Observed.of(() -> drivers.get().check(given, true, null))) {
             case Observed.Compared compared -> {
                 Predicate<Edit> counts = edit -> Drift.keepsHold(edit, now, hold.isNewer(now));
@@ -495,7 +496,7 @@ public final class DriftWatch implements Controller {
                                 counts)
                         .count();
                 if (!hold.isOn()) {
-                    if (hasMoved && differences > 0) {
+                    if (hasMoved && differences > 0 && !compared.differences().allMatch(wasKnown)) {
                         backlog.correct(); // it is an empty replacement
                     }
                 } else if (differences == 0 && backend.systems().isPresent() && !compared.isConclusive()) {

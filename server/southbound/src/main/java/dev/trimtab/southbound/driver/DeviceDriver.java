@@ -104,15 +104,29 @@ final class DeviceDriver implements Driver {
             String identity = backend.identity();
             DevicePlanner planner = planner(context.state());
             Observed found = planner.observe(configuration, isUnsent, last);
-            if (found instanceof Observed.Compared compared && hold.needsAnswer(session)) {
-                DeviceRecognition.Answer answer = new DeviceRecognition(
-                                planner.state(), planner.reads(), hold.compare(identity), hold.others(identity))
-                        .of(configuration, compared);
-                requireSession(session);
-                hold.identify(session, identity, answer);
+            if (found instanceof Observed.Compared compared) {
+                DeviceRecognition recognition = recognition(planner, identity);
+                if (hold.needsAnswer(session)) {
+                    DeviceRecognition.Answer answer = recognition.of(configuration, compared);
+                    requireSession(session);
+                    hold.identify(session, identity, recognition.identity(), answer);
+                }
+                noteIfTrusted(session, recognition, compared);
             }
             return found;
         });
+    }
+
+    private DeviceRecognition recognition(DevicePlanner planner, String identity) throws BackendUnavailableException {
+        return new DeviceRecognition(planner.state(), planner.reads(), hold.compare(identity), hold.others(identity))
+                .withSerialNumber(
+                        context.targets().require(context.id().target()).model());
+    }
+
+    private void noteIfTrusted(long session, DeviceRecognition recognition, Observed.@Nullable Compared found) {
+        if (!hold.needsAnswer(session) && backend.session() == session) {
+            recognition.noteTrusted(found);
+        }
     }
 
     /** A new session may have another device at its end. */
@@ -192,7 +206,8 @@ final class DeviceDriver implements Driver {
         Optional<TargetSnapshot> given = context.sent()
                 .confirmed()
                 .or(() -> context.sent().snapshots().stream().findFirst());
-        boolean isRead = readsBack || proxy != null || hold.compare(identity).isNew();
+        DeviceRecognition recognition = recognition(planner(context.state()), identity);
+        boolean isRead = readsBack || proxy != null || recognition.identity().isNew();
         Optional<Observed> found = given.filter(one ->
                         isRead && one.model().id().equals(context.settings().model()))
                 .map(one -> check(one, false, null));
@@ -203,9 +218,11 @@ final class DeviceDriver implements Driver {
             hold.identify(
                     begun,
                     identity,
+                    recognition.identity(),
                     given.isPresent() && readsBack
                             ? DeviceRecognition.Answer.UNKNOWN
                             : DeviceRecognition.Answer.SAME_OR_EMPTY);
+            noteIfTrusted(begun, recognition, null);
         }
         return found;
     }
@@ -426,6 +443,9 @@ final class DeviceDriver implements Driver {
         evidence.note(plan, context.state(), () -> goal.changes(context));
         if (plan.restoration().releasesExclusive(context.state(), goal, () -> goal.changes(context))) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
+        }
+        if (plan.isWhole()) {
+            context.records().trusted().noteDifferences(List.of()); // they are overwritten
         }
         context.lateSets().alter(plan.restoration()::withoutReleased);
         context.sent().confirmed(goal.to());

@@ -4,6 +4,7 @@ import dev.trimtab.connections.Recognition;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -17,9 +18,11 @@ import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.TrustedDevice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,7 +40,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     private static final int CHANGES_MAX = 100;
     private static final int NAMESAKES_MAX = 10;
 
-    /** Whether the device has a new address, whether its host key or certificate is known to be new or the same, and its last answer. */
+    /** Whether the device has a new address, whether its identity is known to be new or the same, and its last answer. */
     public record Identity(boolean hasMoved, boolean hasChanged, boolean isUnchanged, boolean wasAnother) {
         public boolean isNew() {
             return hasMoved || hasChanged;
@@ -61,6 +64,35 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
         UNKNOWN
     }
 
+    /**
+     * Adds the device's serial number to what its address and its host key or certificate say. Another number counts as a new key, and rules
+     * out the targets whose devices have others.
+     */
+    public DeviceRecognition withSerialNumber(LoadedModel model) throws BackendUnavailableException {
+        TrustedDevice trusted = state.records().trusted();
+        List<String> serials = SerialNumbers.of(model, reads, trusted);
+        return new DeviceRecognition(
+                state,
+                reads,
+                trusted.excludes(serials)
+                        ? new Identity(identity.hasMoved(), true, false, identity.wasAnother())
+                        : identity,
+                new Others(others.sent(), others.mayAnswer().and(other -> !trusted.excludes(other, serials))));
+    }
+
+    /**
+     * Stores what the device of this session has shown, once it is known to be the right one.
+     *
+     * @param found null if it was not compared. What an emptied device lacks says nothing about who it is
+     */
+    public void noteTrusted(Observed.@Nullable Compared found) {
+        TrustedDevice trusted = state.records().trusted();
+        trusted.shownIn(reads.session()).ifPresent(trusted::noteSerials);
+        if (found != null) {
+            trusted.noteDifferences(found.hasLostMost() ? List.of() : found.edits());
+        }
+    }
+
     /** Judges the device by its comparison with a configuration that it was given. */
     public Answer of(TargetSnapshot given, Observed.Compared found)
             throws BackendRefusedException, BackendUnavailableException {
@@ -76,9 +108,11 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
                 .flatMap(List::stream)
                 .filter(one -> one.model().equals(given.model()))
                 .toList();
-        List<Edit> differences = found.edits().stream()
+        List<Edit> all = found.edits().stream()
                 .filter(edit -> ours.stream().noneMatch(one -> agrees(one, edit)))
                 .toList();
+        Predicate<Edit> isKnown = state.records().trusted().knownDifferences();
+        List<Edit> differences = all.stream().filter(isKnown.negate()).toList();
         List<TargetSnapshot> rest = others.sent()
                 .get()
                 .filter(one ->
@@ -98,10 +132,13 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
             hasOwn = ours.stream()
                     .flatMap(this::values)
                     .anyMatch(value -> has(device, value) && rest.stream().noneMatch(one -> has(one, value)));
-            other = hasOwn ? null : owner(device, differences, ours, suspects, rest);
+            Set<Path> known = all.stream().filter(isKnown).map(Edit::path).collect(Collectors.toSet());
+            other = hasOwn ? null : owner(device, differences, known, ours, suspects, rest);
         }
-        var recognition =
-                new Recognition(hasOwn, other != null, identity.isNew(), hasOtherValues(given, found, differences));
+        // At a new address, a device that lacks something is filled. That would overwrite the known differences too.
+        boolean hasOtherValues =
+                !differences.isEmpty() && hasOtherValues(given, found, identity.hasMoved() ? all : differences);
+        var recognition = new Recognition(hasOwn, other != null, identity.isNew(), hasOtherValues);
         if (recognition.isAnother()) {
             return new Answer(recognition.isExchanged() ? Kind.EXCHANGED : Kind.ANOTHER, other);
         }
@@ -134,10 +171,13 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
     /**
      * The one target that was sent values of the device. They stand in place of ours, or the device has all values of the target. They have
      * to outnumber that target's own values in whose place the device has others.
+     *
+     * @param known the places at which the trusted device has shown the same values
      */
     private @Nullable TargetId owner(
             TargetSnapshot device,
             List<Edit> differences,
+            Set<Path> known,
             List<TargetSnapshot> ours,
             List<TargetSnapshot> suspects,
             List<TargetSnapshot> rest) {
@@ -153,6 +193,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
                     && rest.stream()
                             .noneMatch(one -> has(one, value) && !one.target().equals(suspect.target()));
             long found = (values(suspect).allMatch(value -> has(device, value)) ? values(suspect) : conflicts.stream())
+                    .filter(value -> !Nodes.isWithin(value.instance().path(), known))
                     .filter(value ->
                             isItsOwn.test(value) && others.mayAnswer().test(suspect.target()) && !hadBefore(value))
                     .limit(CONFLICTS_MAX)
@@ -188,7 +229,7 @@ public record DeviceRecognition(DeliveryState state, DeviceReads reads, Identity
 
     /** At a new address, only a device without any configuration is an empty one. A device without our host key has its own. */
     private boolean hasOtherValues(TargetSnapshot given, Observed.Compared found, List<Edit> differences) {
-        if (!identity.isNew() || differences.isEmpty()) {
+        if (!identity.isNew()) {
             return false;
         }
         List<Path> hostKeys = HostKeys.in(given);

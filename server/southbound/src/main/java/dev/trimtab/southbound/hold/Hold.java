@@ -53,8 +53,8 @@ public final class Hold {
         MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import"),
         /** The backend's identity has changed, and the backend has not been read since. */
-        UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
-        REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
+        UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key, certificate or serial number"),
+        REPLACED(Cause.ANOTHER, "the change of its host key, certificate or serial number"),
         EXCHANGED(Cause.ANOTHER, "its last connection");
 
         private final Cause cause;
@@ -180,11 +180,11 @@ public final class Hold {
     }
 
     /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
-    public synchronized void identify(long present, String identity, DeviceRecognition.Answer found) {
+    public synchronized void identify(
+            long present, String identity, DeviceRecognition.Identity compared, DeviceRecognition.Answer found) {
         if (!needsAnswer(present)) {
             return; // a person has trusted it while it was compared
         }
-        DeviceRecognition.Identity compared = compare(identity);
         session = present;
         shown = identity;
         answer = found;

@@ -129,7 +129,7 @@ public final class DeviceReads {
         return new HashedLeaves(habits(), policy.drift());
     }
 
-    long session() {
+    public long session() {
         return backend.session();
     }
 
@@ -299,6 +299,12 @@ public final class DeviceReads {
     /** Reads all that the device has configured, in one request. */
     public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
         return decode(intended.model(), read(Path.ROOT), intended.root());
+    }
+
+    /** The device's configuration and state at a top node. */
+    public PresentTree withState(LoadedModel model, SchemaNode top)
+            throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(model, backend.readAll(top), null, true);
     }
 
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */

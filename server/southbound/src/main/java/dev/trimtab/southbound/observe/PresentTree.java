@@ -72,6 +72,11 @@ public final class PresentTree {
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */
     public static PresentTree of(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
+        return of(model, readings, intended, false);
+    }
+
+    static PresentTree of(
+            LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended, boolean hasState) {
         if (readings.isEmpty()) {
             return new PresentTree(Nodes.emptyTree(model), List.of());
         }
@@ -81,7 +86,9 @@ public final class PresentTree {
             try {
                 Path path = CanonicalPaths.of(model, reading.path(), intended);
                 Instance at = PathResolver.logged(model, path);
-                Decoded decoded = FittingReader.readConfiguration(at, reading.value());
+                Decoded decoded = hasState
+                        ? FittingReader.read(model, path, reading.value())
+                        : FittingReader.readConfiguration(at, reading.value());
                 decoded.violations()
                         .forEach(one -> foreign.add(new Violation(
                                 CanonicalPaths.of(model, one.path(), intended),

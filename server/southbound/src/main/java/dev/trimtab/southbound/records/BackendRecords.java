@@ -9,7 +9,12 @@ import java.util.List;
 
 /** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
 public record BackendRecords(
-        DeviceMemory memory, PriorValues prior, Deletions deletions, ImportedPaths imports, Table<String> unsaved) {
+        DeviceMemory memory,
+        PriorValues prior,
+        Deletions deletions,
+        ImportedPaths imports,
+        TrustedDevice trusted,
+        Table<String> unsaved) {
     public static final String OLD_HOLDS = "holds/";
     public static final String LOCATIONS = "locations/";
     public static final String SET_ASIDE = "services/set-aside/";
@@ -21,6 +26,8 @@ public record BackendRecords(
     static final String DELETIONS = FACTS + "#deleted/";
 
     static final String IMPORTS = FACTS + "#imported/";
+    static final String SERIALS = FACTS + "#serials/";
+    static final String DIFFERENCES = FACTS + "#differences/";
     private static final String UNSAVED = FACTS + "#unsaved/";
     private static final String REBOOTS = FACTS + "#reboots/";
 
@@ -30,6 +37,7 @@ public record BackendRecords(
                 new PriorValues(store, backend),
                 new Deletions(store, backend),
                 new ImportedPaths(store, backend),
+                new TrustedDevice(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
     }
 
@@ -40,7 +48,7 @@ public record BackendRecords(
 
     public static void remove(RecordStore store, TargetId target) {
         for (String prefix : List.of(
-                OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, UNSAVED, REBOOTS)) {
+                OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, SERIALS, DIFFERENCES, UNSAVED, REBOOTS)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()
                             || row.id().startsWith("#")

@@ -313,6 +313,11 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException, BackendUnavailableException {
+        return hasModuleOf(top) ? read(top.path(), GetRequest.DataType.ALL) : List.of();
+    }
+
+    @Override
     public void release(long term, boolean deletes, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
         var change = new BackendChange(term, deletes ? List.of(Path.ROOT) : List.of(), List.of(), List.of());

@@ -7,6 +7,7 @@ import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
@@ -185,6 +186,17 @@ final class NetconfBackend implements Backend {
             // The value at a path would lack the attributes above it.
             return readings(tree, at.isRoot() || tree.hasAttributes() ? Path.ROOT : at);
         } catch (RpcException | UnwritableException e) {
+            throw new BackendRefusedException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            return readings(codec.get().read(connection.reader().get(SubtreeFilter.ofAll(top))), Path.ROOT);
+        } catch (RpcException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw new BackendUnavailableException(String.valueOf(e.getMessage()));

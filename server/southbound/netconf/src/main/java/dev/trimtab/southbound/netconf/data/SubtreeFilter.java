@@ -104,10 +104,15 @@ public final class SubtreeFilter {
                 == node.schema().keys().size();
     }
 
+    /** The filter for all of a node at the top. */
+    public static String ofAll(SchemaNode top) {
+        return XmlData.element(top, "", "");
+    }
+
     /** The filter for the state below a node at the top. */
     public static String ofState(SchemaNode top) {
         String exact = state(top);
-        return exact.length() > STATE_CHARACTERS_MAX ? XmlData.element(top, "", "") : exact;
+        return exact.length() > STATE_CHARACTERS_MAX ? ofAll(top) : exact;
     }
 
     private static String state(SchemaNode schema) {
