@@ -94,9 +94,6 @@ public final class FakeBackend implements Backend {
 
     final AtomicInteger stateReads = new AtomicInteger();
 
-    /** Whether it resets the read of a node that it does not have. */
-    volatile boolean resetsAbsent;
-
     /** An update with this text ends the session. */
     public volatile @Nullable String fatalText;
 
@@ -420,9 +417,6 @@ public final class FakeBackend implements Backend {
         }
         if (concealed) {
             throw new BackendRefusedException("it has no Get");
-        }
-        if (resetsAbsent && at(at.toString()).isEmpty()) {
-            throw BackendUnavailableException.reset("it has reset the call");
         }
         Instance node = PathResolver.resolve(model, at);
         var shown = new TreeDraft(tree.takeSnapshot().newModification());

@@ -420,6 +420,29 @@ class DeviceProfilesTest {
     }
 
     @Test
+    void deviceThatResetsTheGetOfAnAbsentEntryIsReadFromItsTopNode() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            applied("update", "/ports", "{'port':[{'name':'a','mtu':9000},{'name':'shared','mtu':9000}]}");
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'shared','box-extra:ethernet':{'speed':1}}]}}");
+            assertThat(change("delete", "/ports/port[name=shared]", "").body().toString())
+                    .contains("still on the device");
+            device.resetGetsOfAbsentNodes();
+
+            device.inside().delete(VendorDevice.TARGET, "/ports/port[name=shared]");
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'a','mtu':1400}]}}");
+            assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "").findValuesAsText("before"))
+                    .containsExactly("1400");
+
+            JsonNode added = change("update", PORT, "{'mtu':9000}").body();
+            JsonNode undo = ok("POST", "/api/v1/transactions/" + added.path("transaction") + "/rollback", "");
+            assertThat(undo.at("/targets/0/status").asText()).as("%s", undo).isEqualTo("applied");
+            assertThat(has(device.inside())).doesNotContain("eth0/1");
+            assertThat(state().toString()).doesNotContain("shared", "eth0/1");
+        }
+    }
+
+    @Test
     void deviceThatIsNotKnownToSaveSaysSoUntilASettingTells() throws IOException {
         try (var device = SimulatedDevice.start(model, 0)) {
             connect(device.port(), "'profile':'standard'");

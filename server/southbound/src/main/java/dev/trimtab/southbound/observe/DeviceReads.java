@@ -86,7 +86,7 @@ public final class DeviceReads {
                 throttling = failure;
                 return Optional.empty();
             }
-            isSilent = e instanceof BackendUnavailableException failure && failure.isUnanswered();
+            isSilent = e instanceof BackendUnavailableException failure && failure.isUnanswered() && !failure.isReset();
             log.atLevel(e instanceof BackendRefusedException ? Level.DEBUG : Level.WARN)
                     .addKeyValue("target", id)
                     .addKeyValue("reason", e.getMessage())
@@ -191,7 +191,7 @@ public final class DeviceReads {
             paths = readable(
                     model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
         }
-        return decode(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
+        return decode(model, paths.isEmpty() ? List.of() : read(paths), intended.root());
     }
 
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
@@ -286,7 +286,7 @@ public final class DeviceReads {
                 .filter(one -> one.model().equals(intended.model()))
                 .flatMap(DeviceReads::tops);
         Stream<Path> others = more.stream()
-                .map(path -> Path.of(path.elements().getFirst()))
+                .map(DeviceReads::top)
                 .distinct()
                 .filter(top -> Nodes.isKnown(intended.model(), top))
                 .map(top -> top.elements().getFirst().keys().isEmpty() ? top : Path.ROOT);
@@ -362,10 +362,42 @@ public final class DeviceReads {
     List<Reading> read(Path path) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> answer = answers.get(path);
         if (answer == null) {
-            answer = backend.read(path);
+            try {
+                answer = backend.read(path);
+            } catch (BackendUnavailableException e) {
+                answer = readAbove(List.of(path), e);
+            }
             answers.put(path, answer);
         }
         return answer;
+    }
+
+    private List<Reading> read(List<Path> paths) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            return backend.read(paths);
+        } catch (BackendUnavailableException e) {
+            return readAbove(paths, e);
+        }
+    }
+
+    /** Some devices reset the read of what they do not have. That proves no absence, so the top nodes are read, and then the root. */
+    private List<Reading> readAbove(List<Path> paths, BackendUnavailableException failure)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (!failure.isReset() || paths.contains(Path.ROOT)) {
+            throw failure;
+        }
+        if (depth(paths) == 1) {
+            return read(Path.ROOT);
+        }
+        List<Reading> readings = new ArrayList<>();
+        for (Path top : paths.stream().map(DeviceReads::top).distinct().toList()) {
+            readings.addAll(read(top));
+        }
+        return readings;
+    }
+
+    private static Path top(Path path) {
+        return Path.of(path.elements().getFirst());
     }
 
     /** The parent of the outermost ordered list that a node is in; the node itself if there is none. */

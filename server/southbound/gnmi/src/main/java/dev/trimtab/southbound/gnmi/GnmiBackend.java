@@ -67,8 +67,14 @@ final class GnmiBackend implements Backend {
     private static final Pattern OF_TRANSPORT =
             Pattern.compile("RST_STREAM|GOAWAY|HTTP/2|HTTP status|unexpected EOS|end-of-stream|for unary call");
 
+    /** How gRPC words a RST_STREAM. With the other error codes, the backend says that it is busy or wants another cipher. */
+    private static final Pattern RESET = Pattern.compile(
+            "RST_STREAM closed stream\\. HTTP/2 error code: (?!REFUSED_STREAM|ENHANCE_YOUR_CALM|INADEQUATE_SECURITY)");
+
     private static final Metadata.Key<String> REFUSAL =
             Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final String ENDED = "the connection has ended before its answer";
 
     /** Somebody waits for a dry run, and it is of use without a preview. */
     private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
@@ -183,6 +189,7 @@ final class GnmiBackend implements Backend {
     /** @param request makes the Set with its term, or without */
     private void send(Function<Boolean, SetRequest> request)
             throws BackendRefusedException, BackendUnavailableException {
+        long session = session();
         try {
             if (takesTerm()) {
                 setWithTerm(request);
@@ -190,7 +197,9 @@ final class GnmiBackend implements Backend {
                 call(request.apply(false));
             }
         } catch (StatusRuntimeException e) {
-            throw translated(e);
+            BackendUnavailableException failure = translated(e);
+            // A backend that shuts down resets its calls too.
+            throw failure.isReset() && session() != session ? new BackendUnavailableException(ENDED, true) : failure;
         }
     }
 
@@ -541,6 +550,10 @@ final class GnmiBackend implements Backend {
                 && SetExtension.REFUSAL_UNFINISHED.equals(trailers.get(REFUSAL))) {
             return BackendUnavailableException.unfinished(reason);
         }
+        if (RESET.matcher(String.valueOf(status.getDescription())).lookingAt()) {
+            return BackendUnavailableException.reset(
+                    "it has reset the call without an answer (" + status.getDescription() + ")");
+        }
         return switch (status.getCode()) {
             case INVALID_ARGUMENT,
                     NOT_FOUND,
@@ -564,7 +577,7 @@ final class GnmiBackend implements Backend {
             case UNAVAILABLE -> // of a broken connection, or the backend's own answer
                 status.getCause() != null
                                 || String.valueOf(status.getDescription()).startsWith("Network closed")
-                        ? new BackendUnavailableException("the connection has ended before its answer", true)
+                        ? new BackendUnavailableException(ENDED, true)
                         : new BackendUnavailableException(reason);
             case RESOURCE_EXHAUSTED ->
                 isThrottling(status)

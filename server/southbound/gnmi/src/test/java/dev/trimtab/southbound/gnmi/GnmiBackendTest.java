@@ -2,6 +2,7 @@ package dev.trimtab.southbound.gnmi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.codec.GnmiPaths;
@@ -60,6 +61,7 @@ class GnmiBackendTest {
 
     private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
     private volatile boolean subscribes = true;
+    private volatile boolean resets;
     private final List<SubscribeRequest> subscriptions = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
     private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
@@ -75,6 +77,10 @@ class GnmiBackendTest {
         @Override
         public void set(SetRequest request, StreamObserver<SetResponse> answer) {
             sets.add(request);
+            if (resets) {
+                answer.onCompleted(); // gRPC sends RST_STREAM for a call that ends without its answer
+                return;
+            }
             Status status = judge.apply(request);
             if (!status.isOk()) {
                 answer.onError(status.asRuntimeException());
@@ -216,6 +222,39 @@ class GnmiBackendTest {
         assertThatExceptionOfType(BackendRefusedException.class)
                 .isThrownBy(() -> backend.set(change(2)))
                 .withMessage("vlan 5000 is out of range");
+    }
+
+    @Test
+    void resetSetIsToldApartFromALostConnection() {
+        var change = new BackendChange(1, List.of(PORT), List.of(), List.of());
+        judge = _ -> Status.CANCELLED.withDescription("it is shutting down");
+        assertThatThrownBy(() -> backend.set(change))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isReset()).isFalse());
+
+        resets = true;
+        assertThatThrownBy(() -> backend.set(change))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isReset() && e.isUnanswered()).isTrue())
+                .hasMessageContaining("has reset the call");
+
+        device.shutdownNow();
+        await().until(() -> backend.session() == 0);
+        assertThatThrownBy(() -> backend.set(change))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isReset()).isFalse());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INTERNAL, INTERNAL_ERROR, true", "CANCELLED, CANCEL, true", "UNAVAILABLE, REFUSED_STREAM, false"})
+    void streamThatADeviceNeverBeganIsNoReset(Status.Code code, String error, boolean isReset) throws Exception {
+        Status status = code.toStatus().withDescription("RST_STREAM closed stream. HTTP/2 error code: " + error);
+
+        assertThat(GnmiBackend.translated(status.asRuntimeException()).isReset())
+                .isEqualTo(isReset);
     }
 
     @Test
