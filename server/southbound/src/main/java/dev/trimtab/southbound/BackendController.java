@@ -161,7 +161,7 @@ public final class BackendController implements Controller {
                         shared.holds().of(id, location(), connection.isObserved())),
                 shared.clock(),
                 report,
-                new StoreCommands(id, shared.holds(), shared.results(), shared.clock()));
+                new StoreCommands(id, shared.holds(), new BackendRecords(shared.store(), id).trusted(), shared.results(), shared.clock()));
         // A connection can outlast the reboot, as at a proxy. Then no new session compares the device.
         this.reboot = new ExpectedReboot(
                 BackendRecords.reboots(shared.store(), id),

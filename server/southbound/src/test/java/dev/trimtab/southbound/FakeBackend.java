@@ -13,6 +13,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -50,6 +51,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+import org.opendaylight.yangtools.yang.model.api.Module;
 
 /** A backend in memory: makes the changes it is sent on a tree of its own, unless it was told to answer otherwise. */
 public final class FakeBackend implements Backend {
@@ -88,6 +90,11 @@ public final class FakeBackend implements Backend {
     volatile boolean readsTimeOut;
     volatile String identity = "";
 
+    /** The JSON of its state, by the name of the top node. */
+    final Map<String, String> state = new ConcurrentHashMap<>();
+
+    final AtomicInteger stateReads = new AtomicInteger();
+
     /** An update with this text ends the session. */
     public volatile @Nullable String fatalText;
 
@@ -116,6 +123,7 @@ public final class FakeBackend implements Backend {
         var next = new FakeBackend(model, tree, other, listener);
         next.habit = habit;
         next.identity = identity;
+        next.state.putAll(state);
         next.hidden.addAll(hidden);
         return next;
     }
@@ -424,6 +432,16 @@ public final class FakeBackend implements Backend {
                 .toList();
         duringNextRead.getAndSet(() -> {}).run();
         return readings;
+    }
+
+    @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException {
+        stateReads.incrementAndGet();
+        String json = state.get(top.name());
+        if (json == null) {
+            throw new BackendRefusedException("it has no such state");
+        }
+        return List.of(new Reading(top.path(), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
     }
 
     @Override

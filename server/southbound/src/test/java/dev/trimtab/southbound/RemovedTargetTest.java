@@ -129,7 +129,7 @@ class RemovedTargetTest {
                     BackendState.initial(new BackendState.Settings(context.id(), context.policy(), Duration.ZERO), hold),
                     Clock.systemUTC(),
                     report,
-                    new StoreCommands(context.id(), holds, context.results(), Clock.systemUTC()));
+                    new StoreCommands(context.id(), holds, context.records().trusted(), context.results(), Clock.systemUTC()));
             runner.start(lease, lease.sent());
             Runner.Lanes lanes = runner.open(new Event.Connecting(hold, true, false, false)).orElseThrow();
             var drivers = new Drivers(

@@ -6,11 +6,13 @@ import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.opendaylight.yangtools.yang.model.api.Module;
 
 /**
  * The connection to an observed device. It passes on reads alone. A method that is not listed here keeps its default, and so never reaches
@@ -86,6 +88,11 @@ public final class ReadOnlyBackend implements Backend {
     @Override
     public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
         return device.read(places);
+    }
+
+    @Override
+    public List<Reading> readAll(SchemaNode top) throws BackendRefusedException, BackendUnavailableException {
+        return device.readAll(top);
     }
 
     @Override

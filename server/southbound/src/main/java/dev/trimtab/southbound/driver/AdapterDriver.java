@@ -17,6 +17,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.hold.Sighting;
 import dev.trimtab.southbound.loop.Attempt;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Event;
@@ -182,9 +183,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     }
 
     @Override
-    public Event.Greeted greet(@Nullable TargetSnapshot given) {
+    public Event.Greeted greet(Command.Greet command) {
         results.lostTrack();
-        return new Event.Greeted(backend.session(), "", null, "", !context.records().deletions().paths().isEmpty());
+        return new Event.Greeted(Sighting.of(backend.session()), null, "", !context.records().deletions().paths().isEmpty());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.driver;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
@@ -16,6 +17,8 @@ import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.SerialNumbers;
+import dev.trimtab.southbound.hold.Sighting;
 import dev.trimtab.southbound.loop.Attempt;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.loop.Event;
@@ -53,48 +56,58 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
 
     /** Compares the device, and finds out who it is if the hold needs to know. */
     public Event.Check check(TargetSnapshot given, boolean isUnsent, @Nullable LastComparison last, Suspects suspects) {
-        return Event.Check.of(() -> {
-            long session = sender.backend().session();
-            String identity = sender.backend().identity();
-            DevicePlanner planner = planner();
-            Observed found = planner.observe(given, isUnsent, last);
-            if (!(found instanceof Observed.Compared compared && suspects.hold().needsAnswer(session))) {
-                return Event.Check.of(found);
-            }
-            DeviceRecognition.Answer answer = new DeviceRecognition(
-                            state, planner.reads(), suspects.hold().compare(identity), suspects.others().apply(identity))
-                    .of(given, compared);
-            requireSession(session);
-            return new Event.Check(found, new Hold.Asked(session, identity, answer), Coverage.NONE);
-        });
+        return Event.Check.of(() -> check(given, isUnsent, last, suspects, see(given.model(), suspects.hold())));
+    }
+
+    private Event.Check check(TargetSnapshot given, boolean isUnsent, @Nullable LastComparison last, Suspects suspects, Sighting seen)
+            throws BackendRefusedException, BackendUnavailableException {
+        DevicePlanner planner = planner();
+        Observed observed = planner.observe(given, isUnsent, last);
+        if (!(observed instanceof Observed.Compared found)) {
+            return Event.Check.of(observed);
+        }
+        DeviceRecognition.Answer answer = suspects.hold().needsAnswer(seen.session())
+                ? new DeviceRecognition(
+                                state, planner.reads(), suspects.hold().compare(seen.identity()), suspects.others().apply(seen.identity()))
+                        .with(seen.serials())
+                        .of(given, found)
+                : null;
+        requireSession(seen.session());
+        boolean hasNew = !found.differences().allMatch(state.records().trusted().knownDifferences());
+        return new Event.Check(found, new Event.Recognized(seen, answer, hasNew), Coverage.NONE);
+    }
+
+    /** The serial numbers are read once in a session. */
+    private Sighting see(LoadedModel model, Hold hold) throws BackendUnavailableException {
+        long session = sender.backend().session();
+        String identity = sender.backend().identity();
+        Sighting last = hold.asked().seen();
+        List<String> serials = last.session() == session ? last.serials() : SerialNumbers.of(model, planner().reads());
+        return new Sighting(
+                session, identity, serials, hold.compare(identity).hasChanged() || state.records().trusted().excludes(serials));
     }
 
     /**
      * Asks who answers in a new session. A device without read-back is read only if there is a reason to doubt it.
      *
-     * @param given null if the device has got nothing in the target's present model
      * @param untrustedProxy null without a proxy, and otherwise as in {@link Event.Greeted}
      */
-    public Event.Greeted greet(@Nullable TargetSnapshot given, Suspects suspects, @Nullable Supplier<String> untrustedProxy)
+    public Event.Greeted greet(Command.Greet command, Suspects suspects, @Nullable Supplier<String> untrustedProxy)
             throws BackendUnavailableException {
-        long session = sender.backend().session();
-        String identity = sender.backend().identity();
-        boolean isRead = state.policy().readsBack() || untrustedProxy != null || suspects.hold().compare(identity).isNew();
+        TargetSnapshot given = command.given();
+        Sighting seen = see(command.intended().model(), suspects.hold());
+        boolean isRead = state.policy().readsBack() || untrustedProxy != null || seen.hasChanged() || suspects.hold().hasMoved();
         Event.Check check = given == null || !isRead
                 ? null
-                : check(given, false, null, suspects)
+                : Event.Check.of(() -> check(given, false, null, suspects, seen))
                         .covering(found -> Coverage.of(given, found, state.policy().isExclusive()));
         return new Event.Greeted(
-                session,
-                identity,
-                check,
-                untrustedProxy == null ? "" : untrustedProxy.get(),
-                !state.records().deletions().paths().isEmpty());
+                seen, check, untrustedProxy == null ? "" : untrustedProxy.get(), !state.records().deletions().paths().isEmpty());
     }
 
     public Event.Fenced fence(Event.Greeted greeted) {
         try {
-            requireSession(greeted.session());
+            requireSession(greeted.seen().session());
             sender.fence(term);
             return new Event.Fenced(greeted, true);
         } catch (BackendRefusedException | BackendUnavailableException _) {
@@ -202,6 +215,9 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         Plan plan = attempt.plan();
         boolean isMigration = Migrations.isWaiting(state, attempt.to());
         evidence.note(plan, state, attempt::changes);
+        if (plan.isWhole()) {
+            state.records().trusted().note(List.of(), List.of()); // its known differences are overwritten
+        }
         if (plan.restoration().releasesExclusive(state, attempt.goal(), attempt::changes)) {
             return Optional.of(Hold.Reason.UNDONE_IMPORT); // the next replacement would delete what was released
         }

@@ -125,18 +125,18 @@ public final class DeviceDriver implements Driver {
     }
 
     @Override
-    public Event.Greeted greet(@Nullable TargetSnapshot given) throws BackendUnavailableException {
+    public Event.Greeted greet(Command.Greet command) throws BackendUnavailableException {
         setAside.retry(false);
         saver.connected();
         String proxy = context.connection().proxy();
         Event.Greeted answer = calls()
                 .greet(
-                        given != null && given.model().id().equals(context.settings().model()) ? given : null,
+                        command,
                         suspects(),
                         proxy == null
                                 ? null
                                 : () -> parts.neighbours().any(proxy, Neighbours.Neighbour::isAnother) ? Neighbours.reason(proxy) : "");
-        greeted = answer.session();
+        greeted = answer.seen().session();
         return answer;
     }
 

@@ -48,7 +48,7 @@ public interface Driver {
             throws BackendRefusedException, BackendUnavailableException;
 
     /** See {@link Command.Greet}. */
-    Event.Greeted greet(@Nullable TargetSnapshot given) throws BackendUnavailableException;
+    Event.Greeted greet(Command.Greet command) throws BackendUnavailableException;
 
     /** Whether there is something to send even without a new revision. */
     boolean hasWork(Instant now);

@@ -36,9 +36,9 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
         BEGUN
     }
 
-    /** The identity that a backend has shown in a session, and who it is. */
-    public record Asked(long session, String identity, DeviceRecognition.Answer answer) {
-        private static final Asked NEVER = new Asked(-1, "", DeviceRecognition.Answer.UNKNOWN);
+    /** What a backend has shown in a session, and who it is. */
+    public record Asked(Sighting seen, DeviceRecognition.Answer answer) {
+        private static final Asked NEVER = new Asked(Sighting.of(-1), DeviceRecognition.Answer.UNKNOWN);
     }
 
     /** The hold after a comparison. The message says why it goes on, and is empty if it has ended. */
@@ -54,8 +54,8 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
         MIGRATION(Cause.OTHER, "its migration"),
         UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import"),
         /** The backend's identity has changed, and the backend has not been read since. */
-        UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key or certificate"),
-        REPLACED(Cause.ANOTHER, "the change of its host key or certificate"),
+        UNIDENTIFIED(Cause.UNCOMPARED, "the change of its host key, certificate or serial number"),
+        REPLACED(Cause.ANOTHER, "the change of its host key, certificate or serial number"),
         EXCHANGED(Cause.ANOTHER, "its last connection");
 
         private final Cause cause;
@@ -144,7 +144,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
 
     /** Whether it is not known yet that the backend of a session is the right one. */
     public boolean needsAnswer(long session) {
-        return asked.session() != session || asked.answer().kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
+        return asked.seen().session() != session || asked.answer().kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
     }
 
     /** How the backend's address and identity compare with the trusted ones. */
@@ -158,21 +158,20 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
     }
 
     /** Takes the answer to the question who the backend of a session is. A backend at a new address is held already. */
-    public Hold identify(Asked now) {
-        if (!needsAnswer(now.session())) {
+    public Hold identify(Sighting seen, DeviceRecognition.Answer answer) {
+        if (!needsAnswer(seen.session())) {
             return this; // a person has trusted it while it was compared
         }
-        DeviceRecognition.Identity compared = compare(now.identity());
-        HoldRecord next = switch (now.answer().kind()) {
-            case SAME_OR_EMPTY -> record.trusting(location(), now.identity());
+        HoldRecord next = switch (answer.kind()) {
+            case SAME_OR_EMPTY -> record.trusting(location(), seen.identity());
             case EXCHANGED -> record.suspected(Reason.EXCHANGED);
-            case ANOTHER -> record.suspected(compared.hasMoved() ? null : Reason.REPLACED);
+            case ANOTHER -> record.suspected(hasMoved() ? null : Reason.REPLACED);
             case UNKNOWN ->
-                compared.hasChanged() && !compared.hasMoved() && record.suspicion() == null
+                seen.hasChanged() && !hasMoved() && record.suspicion() == null
                         ? record.suspected(Reason.UNIDENTIFIED)
                         : record;
         };
-        return new Hold(subject, next, stage, now);
+        return new Hold(subject, next, stage, new Asked(seen, answer));
     }
 
     /** Whether a person has yet to say that this is the right backend, or the backend has to show it. */
@@ -266,7 +265,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
         }
         if ((event == Reason.RESTORE && (read.isEmpty() || !found.isConclusive()))
                 || (event == Reason.OBSERVED && !subject.isObserved() && !found.isConclusive())
-                || (mayBeAnother() && asked.session() >= 0)) {
+                || (mayBeAnother() && asked.seen().session() >= 0)) {
             return next.keep("not all that it has can be compared", false);
         }
         return new Judged(next.released(), "");
@@ -325,7 +324,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
      */
     public Hold correct(boolean freesValues) {
         Hold trusted = mayBeAnother()
-                ? identify(new Asked(asked.session(), asked.identity(), DeviceRecognition.Answer.SAME_OR_EMPTY))
+                ? identify(asked.seen(), DeviceRecognition.Answer.SAME_OR_EMPTY)
                 : this;
         HoldRecord next = freesValues ? trusted.record.with(Reading.DONE, List.of()) : trusted.record;
         return next.reading() == Reading.DONE
@@ -334,7 +333,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
     }
 
     private Hold released() {
-        return with(record.trusting(location(), hasMoved() ? asked.identity() : record.identity())
+        return with(record.trusting(location(), hasMoved() ? asked.seen().identity() : record.identity())
                 .heldFor(subject.isObserved() ? Reason.OBSERVED : null)
                 .with(Reading.DONE, record.values()));
     }

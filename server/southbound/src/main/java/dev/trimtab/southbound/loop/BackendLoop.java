@@ -47,6 +47,9 @@ public final class BackendLoop {
             case Event.Signalled() -> next.rounds.wake();
             case Event.CorrectionRequested request -> {
                 next.hold = next.hold.stage() == Hold.Stage.STORED ? request.stored() : next.hold;
+                if (next.hold.mayBeAnother()) {
+                    next.run(new Command.ForgetTrusted());
+                }
                 next.changeHold(next.hold.correct(request.freesValues()));
                 next.backlog = next.backlog.correct(request.user(), request.mayDeleteMost());
                 next.comparisons.correctionRequested();

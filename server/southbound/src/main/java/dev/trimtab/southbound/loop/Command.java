@@ -2,6 +2,7 @@ package dev.trimtab.southbound.loop;
 
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -34,6 +35,12 @@ public sealed interface Command {
 
     record StoreHold(HoldRecord before, HoldRecord after) implements Store {}
 
+    /** Stores what the trusted device has shown. The differences are null if it was not compared. */
+    record StoreTrusted(List<String> serials, @Nullable List<Edit> differences) implements Store {}
+
+    /** A person has trusted another device, of which nothing is known yet. */
+    record ForgetTrusted() implements Store {}
+
     /** Stores the revisions of which the backend may hold something. */
     record StoreRevisions(Set<Revision> revisions) implements Store {}
 
@@ -55,7 +62,7 @@ public sealed interface Command {
     record Poll(long session, @Nullable TargetSnapshot provisional) implements OfRound {}
 
     /** Asks a backend who it is, by comparing it with a configuration that it was given: {@link Event.Greeted}. */
-    record Greet(@Nullable TargetSnapshot given) implements OfRound {}
+    record Greet(TargetSnapshot intended, @Nullable TargetSnapshot given) implements OfRound {}
 
     /** Tells a device the term: {@link Event.Fenced}. Another device would refuse its own server afterwards. */
     record Fence(Event.Greeted greeted) implements OfRound {}

@@ -189,7 +189,7 @@ final class ComparisonSteps {
             } else if (next.hold.isOn()) {
                 next.run(new Command.CompareHeld(
                         confirmed.filter(one -> one.model().equals(intended.model())).orElse(intended), intended));
-            } else if (next.hold.asked().session() != session) {
+            } else if (next.hold.asked().seen().session() != session) {
                 skip("it has not been asked yet who it is", SOON);
             } else {
                 next.run(new Command.ReadDevice(run().appliesPolicy()));
@@ -301,7 +301,8 @@ final class ComparisonSteps {
             case Observed.Compared found -> {
                 int differences = show(found, edit -> Drift.keepsHold(edit, intended, next.hold.isNewer(intended))).count();
                 if (!next.hold.isOn()) {
-                    if (hasMoved && differences > 0) {
+                    Event.Recognized who = result.check().who();
+if (hasMoved && differences > 0 && (who == null || who.hasNewDifferences())) {
                         next.backlog = next.backlog.correct(null, false); // it is an empty replacement
                     }
                 } else if (differences == 0 && result.traits().hasSystems() && !found.isConclusive()) {

@@ -8,7 +8,9 @@ import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Sighting;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Read;
@@ -81,11 +83,19 @@ public sealed interface Event {
      * @param untrustedProxy why no device behind its proxy is trusted unread; empty if nothing speaks against that
      * @param hasDeletions whether the drift check watches for deleted nodes
      */
-    record Greeted(long session, String identity, @Nullable Check check, String untrustedProxy, boolean hasDeletions)
+    record Greeted(Sighting seen, @Nullable Check check, String untrustedProxy, boolean hasDeletions)
             implements OfRound {}
 
-    /** A comparison, with who the device is if that had to be asked. */
-    record Check(Observed observed, Hold.@Nullable Asked asked, Coverage coverage) {
+    /**
+     * What a comparison has found out about who a device is.
+     *
+     * @param answer null if the hold did not need one
+     * @param hasNewDifferences whether it has one that the trusted device has not shown
+     */
+    record Recognized(Sighting seen, DeviceRecognition.@Nullable Answer answer, boolean hasNewDifferences) {}
+
+    /** @param who null unless a device was read */
+    record Check(Observed observed, @Nullable Recognized who, Coverage coverage) {
         public static Check of(Observed observed) {
             return new Check(observed, null, Coverage.NONE);
         }
@@ -101,7 +111,7 @@ public sealed interface Event {
 
         /** Adds the coverage of a comparison that has succeeded. */
         public Check covering(Function<Observed.Compared, Coverage> of) {
-            return observed instanceof Observed.Compared found ? new Check(observed, asked, of.apply(found)) : this;
+            return observed instanceof Observed.Compared found ? new Check(observed, who, of.apply(found)) : this;
         }
     }
 

@@ -11,7 +11,6 @@ import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.hold.DeviceRecognition;
-import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.loop.Delivery.Activity;
 import dev.trimtab.southbound.loop.Delivery.Provisional;
 import dev.trimtab.southbound.loop.Delivery.Session;
@@ -181,7 +180,11 @@ final class RoundSteps {
             follow(provisional, polled);
         } else if (!session.isGreeted()) {
             next.run(new Command.Greet(
-                    next.sent.confirmed().or(() -> next.sent.snapshots().stream().findFirst()).orElse(null)));
+                    polled.intended(),
+                    next.sent.confirmed()
+                            .or(() -> next.sent.snapshots().stream().findFirst())
+                            .filter(given -> given.model().id().equals(polled.intended().model().id()))
+                            .orElse(null)));
         } else if (next.settings.isObserved()) {
             if (!next.sent.isConfirmed(polled.intended())) {
                 next.comparisons.importSoon();
@@ -198,16 +201,13 @@ final class RoundSteps {
         if (check != null) {
             next.identify(check);
         }
-        if (session.traits().isDevice() && next.hold.needsAnswer(greeted.session()) && !next.hold.isOn()) {
+        if (session.traits().isDevice() && next.hold.needsAnswer(greeted.seen().session()) && !next.hold.isOn()) {
             if (!greeted.untrustedProxy().isEmpty()) {
                 unavailable(BackendUnavailableException.unfinished(greeted.untrustedProxy()));
                 return;
             }
             boolean isUnknown = !next.sent.snapshots().isEmpty() && next.policy().readsBack();
-            next.changeHold(next.hold.identify(new Hold.Asked(
-                    greeted.session(),
-                    greeted.identity(),
-                    isUnknown ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY)));
+            next.identify(greeted.seen(), isUnknown ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY, null);
         }
         boolean isComparable = next.sent.unconfirmed().isEmpty()
                 && next.late.remembered().isEmpty()

@@ -1,6 +1,10 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.hold.DeviceRecognition;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Sighting;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.ManagementPolicy;
@@ -8,6 +12,7 @@ import dev.trimtab.southbound.records.SentRevisions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The next state and its commands, while one step makes them. It does not outlive that step. */
 final class Transition {
@@ -60,10 +65,20 @@ final class Transition {
         sent = next;
     }
 
-    /** Takes what a comparison has found out about who the device is. */
+    /** Takes what a comparison has found out about who the device is. What an emptied device lacks says nothing about that. */
     void identify(Event.Check check) {
-        if (check.asked() != null) {
-            changeHold(hold.identify(check.asked()));
+        Event.Recognized who = check.who();
+        if (who != null && check.observed() instanceof Observed.Compared found) {
+            identify(who.seen(), who.answer(), found.hasLostMost() ? List.of() : found.edits());
+        }
+    }
+
+    void identify(Sighting seen, DeviceRecognition.@Nullable Answer answer, @Nullable List<Edit> differences) {
+        if (answer != null) {
+            changeHold(hold.identify(seen, answer));
+        }
+        if (!hold.needsAnswer(seen.session())) {
+            run(new Command.StoreTrusted(seen.serials(), differences));
         }
     }
 

@@ -162,7 +162,7 @@ public final class ComparisonCommands implements Controller {
         return hasUnsent && check.observed() instanceof Observed.Compared found
                 ? new Event.Check(
                         found.with(stillThere(Route.between(List.of(confirmed), intended).removed(), confirmed)),
-                        check.asked(),
+                        check.who(),
                         Coverage.NONE)
                 : check;
     }

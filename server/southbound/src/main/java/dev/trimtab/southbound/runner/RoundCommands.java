@@ -105,9 +105,9 @@ public final class RoundCommands {
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         return switch (command) {
             case Command.Poll poll -> poll(poll);
-            case Command.Greet(TargetSnapshot given) -> {
+            case Command.Greet greet -> {
                 progress.turn().await(context.hasChangesWaiting());
-                yield driver.greet(given);
+                yield driver.greet(greet);
             }
             case Command.Fence(Event.Greeted greeted) -> device.fence(greeted);
             case Command.Choose(Goal goal) -> driver.choose(goal);

@@ -6,26 +6,30 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Skipped;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.hold.HoldRecord;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.loop.Command;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentLease;
+import dev.trimtab.southbound.records.TrustedDevice;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the records of one backend's loop. Calls block, and fail as the store does. */
-public record StoreCommands(BackendId id, Holds holds, Results results, InstantSource clock) {
+public record StoreCommands(BackendId id, Holds holds, TrustedDevice trusted, Results results, InstantSource clock) {
     private static final String LOST =
             "the session ended before the device had answered a confirmation, so it may have undone the change";
 
-    /** The lease is null until the controller runs. Only a hold is stored before that. */
+    /** The lease is null until the controller runs. Only the end of a hold is stored before that. */
     void carryOut(Command.Store command, @Nullable SentLease lease) throws InterruptedException {
         switch (command) {
             case Command.StoreHold(HoldRecord before, HoldRecord after) -> holds.store(id, before, after);
+            case Command.StoreTrusted(List<String> serials, List<Edit> differences) -> trusted.note(serials, differences);
+            case Command.ForgetTrusted() -> trusted.forget();
             case Command.StoreRevisions(Set<Revision> revisions) -> requireNonNull(lease).store(revisions);
             case Command.StoreLostSession(List<TargetSnapshot> unconfirmed) ->
                 results.add(unconfirmed.stream()

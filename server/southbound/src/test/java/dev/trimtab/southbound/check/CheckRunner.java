@@ -191,6 +191,8 @@ final class CheckRunner {
                 case Command.StartTimer timer -> hasRoundTimer |= timer.timer() == Command.Timer.ROUND;
                 case Command.StopTimer timer -> hasRoundTimer &= timer.timer() != Command.Timer.ROUND;
                 case Command.StoreHold hold -> store.hold = hold.after();
+                case Command.StoreTrusted shown -> records.trusted().note(shown.serials(), shown.differences());
+                case Command.ForgetTrusted() -> records.trusted().forget();
                 case Command.StoreRevisions sent -> store.sent = sent.revisions();
                 case Command.StoreLostSession _ -> status = "";
                 case Command.StoreObserved _ -> throw new IllegalStateException("no device is only observed");
@@ -238,7 +240,7 @@ final class CheckRunner {
                                 Traits.DEVICE,
                                 false,
                                 provisional == null ? null : store.deadline(provisional.revision()));
-            case Command.Greet(TargetSnapshot given) -> calls().greet(given, suspects(), null);
+            case Command.Greet greet -> calls().greet(greet, suspects(), null);
             case Command.Fence(Event.Greeted greeted) -> calls().fence(greeted);
             case Command.Choose(Goal goal) -> {
                 Attempt.Timer timer = timer(goal);

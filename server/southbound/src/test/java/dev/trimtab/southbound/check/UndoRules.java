@@ -58,7 +58,10 @@ record UndoRules(Round round, Effect undone) {
                 .anyMatch(one -> switch (one.source()) {
                     case WARNING -> one.after().kind() != Kind.UNSAID;
                     case AUDIT, DIFFERENCE -> true;
-                    case RESULT -> round.isUnread() && one.after().kind() == Kind.REST;
+                    case RESULT ->
+                        round.isUnread()
+                                ? one.after().kind() == Kind.REST
+                                : round.fault() == Step.Kind.REFUSAL && one.after().kind() == Kind.UNCHANGED;
  case PREVIEW, PLAN -> false;
                 });
     }
