@@ -230,7 +230,7 @@ class ServiceOrderTest {
                 Map.of(),
                 ownedLists,
                 Lineage.NONE);
-        return PriorState.returning(basis(sent).prior(), change, sent).stream()
+        return PriorState.returning(basis(sent).prior(), List.of(sent), change, sent).stream()
                 .map(saved -> saved.instance().path() + " "
                         + JsonWriter.text(saved.instance().schema(), saved.node()))
                 .collect(Collectors.joining());

@@ -186,8 +186,10 @@ public final class ReadBack {
         List<Path> places =
                 Stream.concat(plan.places().stream(), before.places().stream()).toList();
         var device = reads.again();
-        PresentTree present = read(() ->
-                        plan.isWhole() ? device.all(ours(intended, plan), intended) : device.at(places, intended))
+        boolean deletesAnywhere = state.policy().isExclusive() && plan.corrected().stream().anyMatch(Edit.Delete.class::isInstance);
+        PresentTree present = read(() -> !plan.isWhole()
+                        ? device.at(places, intended)
+                        : deletesAnywhere ? device.whole(intended) : device.all(ours(intended, plan), intended))
                 .orElse(null);
         if (present == null) {
             return Optional.empty();

@@ -31,7 +31,6 @@ import dev.trimtab.southbound.plan.DevicePlanner;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.southbound.plan.PriorState;
 import dev.trimtab.southbound.plan.Replay;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
@@ -126,8 +125,7 @@ public final class DevicePreview {
             add(ownedLists(), all);
         }
         add(
-                PriorState.returning(state(), change, present).stream()
-                        .filter(saved -> !planner.cannotReturn(saved, present))
+                planner.returning(change, present)
                         .map(saved -> returns(
                                 saved.instance().path(),
                                 JsonWriter.text(saved.instance().schema(), saved.node()))),

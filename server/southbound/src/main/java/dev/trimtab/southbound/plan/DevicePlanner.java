@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.schema.Match;
 import static java.util.Objects.requireNonNull;
 
@@ -114,12 +115,19 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     mayReplace);
         }
         return plan.correcting(
-                state.sent().confirmed().isEmpty() ? List.of() : withRepairs(drift, goal, plan),
+                state.sent().confirmed().isEmpty() ? List.of() : corrected(drift, goal, plan),
                 // Drift may have been the cause of a refusal.
                 found == null
                         ? goal.known().hasRefused()
                         : found.correctable(correction).size()
                                 < found.differences().count());
+    }
+
+    /** The comparison was with what was sent before, so a node that it wanted gone may stay after all. */
+    private List<Edit> corrected(List<Edit> drift, Goal goal, Plan plan) {
+        return withRepairs(drift, goal, plan).stream()
+                .filter(edit -> edit instanceof Edit.Put || plan.deletes(edit.path()))
+                .toList();
     }
 
     /** Adds what the repair of a late Set overwrites. A secret that it deletes cannot be told from a colleague's. */
@@ -224,9 +232,11 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                                                 present.tree().readNode(at.id()).orElse(null)))));
     }
 
-    /** Whether a value that a service has overwritten stays away, since its entry is gone or something else has taken its place. */
-    public boolean cannotReturn(Match saved, TargetSnapshot intended) {
-        return new ReturningNodes(state, reads, intended).givesWay(saved);
+    /** The values that services have overwritten, and that the change of a dry run would bring back. */
+    public Stream<Match> returning(TargetChange change, TargetSnapshot present) {
+        var returning = new ReturningNodes(state, reads, present);
+        return PriorState.returning(state.records().prior(), Route.allSent(state), change, present).stream()
+                .filter(saved -> !returning.givesWay(saved));
     }
 
     /** The Sets that a plan is sent as. */

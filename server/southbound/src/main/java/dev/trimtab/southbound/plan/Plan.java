@@ -78,8 +78,15 @@ public record Plan(
         if (!isGone) {
             return writes(value.path());
         }
-        return change.removals().anyMatch(path -> Nodes.overlap(path, value.path()))
-                || !Nodes.at(to(), value.cause()).isEmpty();
+        return deletes(value.path()) || !Nodes.at(to(), value.cause()).isEmpty();
+    }
+
+    /** Whether it deletes at a node, or writes another case of its choice. */
+    boolean deletes(Path node) {
+        return change.removals().anyMatch(path -> Nodes.overlap(path, node))
+                || Nodes.instance(to().model(), node).stream()
+                        .flatMap(at -> Nodes.otherCases(to().model(), at).stream())
+                        .anyMatch(other -> to().read(other.id()).isPresent());
     }
 
     private boolean creates(Path entry) {
@@ -103,7 +110,7 @@ public record Plan(
                 .collect(Collectors.toSet());
         Set<String> sent = LeafListValues.sent(at, from());
         Set<String> next = LeafListValues.sent(at, List.of(to()));
-        return next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
+        return !next.isEmpty() && next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
     }
 
     /** Whether the plan changes an order at the device that none of the sent configurations has. */

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.DeliveryState;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -83,14 +82,13 @@ public final class PriorState {
     }
 
     /** The saved nodes that a change of a dry run would bring back. */
-    public static List<Match> returning(DeliveryState state, TargetChange change, TargetSnapshot present) {
-        return state.records().prior().read().isEmpty() ? List.of() : new PriorState(present, change, state).restored();
+    public static List<Match> returning(PriorValues prior, List<TargetSnapshot> sent, TargetChange change, TargetSnapshot present) {
+        return prior.read().isEmpty() ? List.of() : new PriorState(present, sent, change, prior).restored();
     }
 
     /** Creates the state for a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
-    private PriorState(TargetSnapshot present, TargetChange change, DeliveryState state) {
-        PriorValues prior = state.records().prior();
-        this.sent = Route.allSent(state);
+    private PriorState(TargetSnapshot present, List<TargetSnapshot> sent, TargetChange change, PriorValues prior) {
+        this.sent = sent;
         this.claims = Claims.NONE;
         this.intended = Nodes.edited(
                 present,

@@ -188,11 +188,7 @@ public final class Replay {
         if (!isUndo && !restores.isEmpty()) {
             cover(nodes(change));
         }
-        // Values that are imported into a leaf-list do not settle a waiting change of that list.
-        from.replaceAll(one -> Nodes.written(one, settled.stream()
-                .filter(edit -> precedes(one, change)
-                        && (isUndo || !change.lineage().merged().contains(edit.path()) || isAsBefore(edit, one)))
-                .toList()));
+        from.replaceAll(one -> precedes(one, change) ? withImport(one, settled, change) : one);
         if (change.change().model().equals(intended.model().id())) {
             unwritten.addAll(settled);
         }
@@ -200,6 +196,21 @@ public final class Replay {
                 .reversed()
                 .values()
                 .forEach(node -> restores.putIfAbsent(node.path(), node));
+    }
+
+    /** An import writes a list as a whole. It settles no waiting change of a node that it leaves as it is, or to which it only adds values. */
+    private TargetSnapshot withImport(TargetSnapshot sent, List<Edit> edits, LoggedChange imported) {
+        TargetSnapshot next = Nodes.written(sent, edits);
+        if (imported.lineage().isUndo() || !isBatch || !sent.model().equals(intended.model())) {
+            return next;
+        }
+        ChangedNodes changed = nodes(imported);
+        List<Path> places = edits.stream().filter(edit -> !isAsBefore(edit, sent)).map(Edit::path).toList();
+        List<Node> waiting = new ChangedNodes(changed.before(), sent, places, _ -> false).values().stream()
+                .filter(node -> node.kind() != Kind.ORDER
+                        && (!changed.contains(node.path()) || imported.lineage().merged().contains(node.path())))
+                .toList();
+        return Restoration.with(next, waiting);
     }
 
     /** An undo also deletes what gives way to the values that return, such as another case of their choice. */

@@ -22,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +58,7 @@ public record Restoration(
                 .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
         TargetSnapshot to =
-                Nodes.changed(intended, draft -> restored.forEach(node -> write(node, draft, intended.model())));
+                with(intended, restored);
         List<Path> unrestored = new ArrayList<>();
         List<Path> drifted = new ArrayList<>();
         List<Edit> released = new ArrayList<>(unwritten);
@@ -100,11 +99,9 @@ public record Restoration(
         if (starts.isEmpty() && ends.isEmpty()) {
             return this;
         }
-        BiFunction<TargetSnapshot, List<Node>, TargetSnapshot> with =
-                (one, nodes) -> Nodes.changed(one, draft -> nodes.forEach(node -> write(node, draft, one.model())));
         var other = new Route(
-                route.from().stream().map(one -> with.apply(one, starts)).toList(),
-                with.apply(route.to(), ends),
+                route.from().stream().map(one -> with(one, starts)).toList(),
+                with(route.to(), ends),
                 Stream.concat(route.touched().stream(), touched.stream()).toList(),
                 route.isWhole());
         List<Path> all = Stream.concat(drifted.stream(), differing.stream()).toList();
@@ -167,6 +164,12 @@ public record Restoration(
 
     private static TargetSnapshot edited(TargetSnapshot sent, List<Edit> edits, TargetSnapshot intended) {
         return sent.model().equals(intended.model()) ? Nodes.written(sent, edits) : sent;
+    }
+
+    static TargetSnapshot with(TargetSnapshot configuration, List<Node> nodes) {
+        return nodes.isEmpty()
+                ? configuration
+                : Nodes.changed(configuration, draft -> nodes.forEach(node -> write(node, draft, configuration.model())));
     }
 
     private static void write(Node node, TreeDraft draft, LoadedModel model) {

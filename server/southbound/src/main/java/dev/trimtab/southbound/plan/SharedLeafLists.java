@@ -93,7 +93,7 @@ public final class SharedLeafLists {
         List<Edit> edits = new ArrayList<>();
         for (Path place : places) {
             Stream<Path> ofPeople =
-                    keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream();
+                    keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream().filter(list -> !isWrittenWhole(list));
             List<Match> lists = Stream.concat(
                             claims.within(place)
                                     .filter(claim -> claim.node().value().isPresent())
@@ -123,6 +123,14 @@ public final class SharedLeafLists {
             }
         }
         return Nodes.edited(intended, edits);
+    }
+
+    /** Whether a person's waiting change sets all values of a leaf-list, which ends its sharing. */
+    private boolean isWrittenWhole(Path list) {
+        return basis.options().changes().stream()
+                .anyMatch(change -> !change.lineage().merged().contains(list)
+                        && !change.change().rendered().test(list)
+                        && change.edits().stream().anyMatch(edit -> edit.path().equals(list)));
     }
 
     /** The leaf-lists with values of people that no person has changed. */

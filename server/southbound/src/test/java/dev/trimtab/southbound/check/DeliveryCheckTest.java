@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.target.ConnectionSettings;
@@ -56,9 +57,50 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | lost_answer, change motd=u, undo 1
             ORDERED_LIST    | REPORT | false | lost_answer, change rule[u]/action=drop ^rule[u], undo 1
             ORDERED_LIST    | REPORT | false | import, colleague -rule[a], failed_read, change rule[a]/action=drop
+            ORDERED_LIST    | REPORT | false | lost_answer, change rule[a]/action=drop, colleague -rule[a], undo 1
+            ORDERED_LIST    | REPORT | false | change rule[u]/action=drop ^rule[u], refusal, change rule[a]/action=drop, prior_import
+            ORDERED_LIST    | REPORT | true  | import, ignored_set, change -rule[a]
+            ORDERED_LIST    | REPORT | true  | import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2
+            LEAF_LIST       | REPORT | false | refusal, change search[.=u], prior_import
+            LEAF_LIST       | REPORT | false | value search[.=c], refusal, change -search, prior_import
+            LEAF_LIST       | REPORT | false | value search[.=c], lost_answer, change -search, undo 2
+            LEAF_LIST       | REPORT | false | value search[.=c], lost_answer, correct, change search[.=u]
+            LEAF_LIST       | REPORT | false | ignored_updates, value search[.=c], undo 1
+            LEAF_LIST       | REPORT | false | change search[.=u], colleague -search, undo 1, undo 2
+            LEAF            | REPORT | false | service motd=b, ignored_set, service motd=b
+            LEAF            | REPORT | false | import, colleague motd=c, ignored_set, change -motd
+            LEAF            | REPORT | true  | import, undo 1, ignored_set, force
+            CHOICE          | REPORT | false | ignored_set, change clock/city=u
+            CHOICE          | CORRECT | false | lost_answer, change clock/city=u, colleague clock/utc/offset=c, undo 1
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
+                .endsWith("\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void openFaultIsStillFound(OpenFault fault) {
+        assertThat(story(fault.shape, fault.example)).contains("\n  " + fault.rule);
+    }
+
+    /** The server does not read a device after a refusal yet, so the exhaustive run leaves this step out. */
+    @Test
+    void refusalThatWasCarriedOutIsFound() {
+        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1")).contains("\n  3 an undo does not restore");
+    }
+
+    @Test
+    void undoBringsBackTheRulesThatAnIgnoredUpdateHasCost() {
+        assertThat(story(Shape.ORDERED_LIST, "import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2"))
+                .containsSubsequence("status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
+                .endsWith("state=State[sync=in-sync, message=]]\n");
+    }
+
+    @Test
+    void editInARuleWaitsUntilTheDeviceCanBeRead() {
+        assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change rule[a]/action=drop, timer"))
+                .containsSubsequence("status=refused", "only a part of /box/rule[name=a]", "status=applied")
                 .endsWith("\n");
     }
 

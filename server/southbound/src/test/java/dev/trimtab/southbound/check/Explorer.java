@@ -178,10 +178,9 @@ final class Explorer {
         } catch (RuntimeException e) {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
             List<Step> steps = with(from.steps(), step);
-            if (findings.size() < FINDINGS_MAX) {
-                findings.putIfAbsent(
-                        rule + steps.stream().map(Step::kind).sorted().toList(),
-                        steps.stream().map(Step::toString).collect(Collectors.joining(", ")));
+            String text = steps.stream().map(Step::toString).collect(Collectors.joining(", "));
+            if (findings.size() < FINDINGS_MAX && !OpenFault.explains(shape, rule, text)) {
+                findings.putIfAbsent(rule + steps.stream().map(Step::kind).sorted().toList(), text);
             }
             return Optional.empty();
         }
