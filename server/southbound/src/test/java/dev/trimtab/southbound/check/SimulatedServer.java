@@ -339,7 +339,9 @@ final class SimulatedServer {
         var reader = new CheckRunner(runner);
         reader.look();
         Status status = reader.state().status();
-        if (status.phase() == Status.Phase.UNREACHABLE || line.isDead() || (isHeld() && !reader.state().hold().isOn())) {
+        // No comparison runs while a confirmed commit waits, and the command says so.
+        boolean isSkipped = reader.state().delivery().provisional() != null;
+        if (status.phase() == Status.Phase.UNREACHABLE || line.isDead() || isSkipped || (isHeld() && !reader.state().hold().isOn())) {
             return new Told.State("pending", ""); // the next round will tell
         }
         Observed.Unknown error = status.error();
