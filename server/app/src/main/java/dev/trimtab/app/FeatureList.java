@@ -25,7 +25,7 @@ import dev.trimtab.feature.sims.SimsFeature;
 import dev.trimtab.feature.telemetry.TelemetryFeature;
 import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.control.UnrestoredTargets;
 import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import java.nio.file.Path;

@@ -1,5 +1,5 @@
 /**
- * Keeps backends as the model says: one reconciler per target reads intended and applied, sends the difference, and records what
+ * Keeps backends as the model says: one loop for each backend reads intended and applied, sends the difference, and records what
  * the backend answered.
  *
  * <p>How a backend is spoken to is behind {@link dev.trimtab.southbound.backend.Backend}.

@@ -27,6 +27,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.service.BackendService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

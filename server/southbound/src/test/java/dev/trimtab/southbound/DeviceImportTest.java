@@ -18,6 +18,8 @@ import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ImportPlan;
+import dev.trimtab.southbound.service.BackendImports;
+import dev.trimtab.southbound.service.BackendService;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;

@@ -28,6 +28,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.BackendPreview.Conflict;
+import dev.trimtab.southbound.service.BackendService;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

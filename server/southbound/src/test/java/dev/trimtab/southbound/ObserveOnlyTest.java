@@ -21,6 +21,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
+import dev.trimtab.southbound.service.BackendService;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.records.RecentSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

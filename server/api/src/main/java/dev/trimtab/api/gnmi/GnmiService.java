@@ -10,7 +10,7 @@ import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
-import dev.trimtab.southbound.BackendResults;
+import dev.trimtab.southbound.service.BackendResults;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;

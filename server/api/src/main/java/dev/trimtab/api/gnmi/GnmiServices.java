@@ -9,7 +9,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.queries.past.PastService;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 
 /** The services that the gNMI edge asks. */
 record GnmiServices(

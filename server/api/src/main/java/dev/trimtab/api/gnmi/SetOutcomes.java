@@ -14,7 +14,7 @@ import dev.trimtab.proto.v1.Edit;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
 import dev.trimtab.proto.v1.TargetOutcome;
-import dev.trimtab.southbound.BackendResults;
+import dev.trimtab.southbound.service.BackendResults;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

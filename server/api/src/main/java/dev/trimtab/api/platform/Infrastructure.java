@@ -15,7 +15,7 @@ import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.instruments.Instruments;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.workflow.runtime.Library;
 import java.time.InstantSource;

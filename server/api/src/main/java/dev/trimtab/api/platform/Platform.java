@@ -14,7 +14,7 @@ import dev.trimtab.queries.past.PastService;
 import dev.trimtab.queries.pick.PickService;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.service.BackendService;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 

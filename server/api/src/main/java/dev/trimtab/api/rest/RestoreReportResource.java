@@ -24,7 +24,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.Instant;

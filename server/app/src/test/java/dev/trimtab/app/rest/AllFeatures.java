@@ -8,7 +8,7 @@ import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.encryption.KeyLog;
-import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.control.UnrestoredTargets;
 import dev.trimtab.southbound.netconf.session.CallHome;
 import dev.trimtab.store.keys.DataKeys;
 import java.nio.file.Path;

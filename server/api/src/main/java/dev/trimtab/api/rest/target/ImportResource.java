@@ -17,7 +17,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.BackendImports;
+import dev.trimtab.southbound.service.BackendImports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

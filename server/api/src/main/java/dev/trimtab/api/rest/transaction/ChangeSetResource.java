@@ -32,7 +32,7 @@ import dev.trimtab.reviews.changeset.ChangeSet;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.reviews.changeset.ConflictsException;
 import dev.trimtab.reviews.changeset.Review;
-import dev.trimtab.southbound.PriorImports;
+import dev.trimtab.southbound.service.PriorImports;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;

@@ -30,7 +30,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.past.PastService;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

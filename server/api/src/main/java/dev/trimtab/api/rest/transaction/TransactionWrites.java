@@ -22,7 +22,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import dev.trimtab.southbound.PriorImports;
+import dev.trimtab.southbound.service.PriorImports;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Collections;

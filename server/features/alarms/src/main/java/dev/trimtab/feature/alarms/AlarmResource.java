@@ -23,7 +23,7 @@ import dev.trimtab.feature.alarms.list.Grouping;
 import dev.trimtab.feature.alarms.list.Sources;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

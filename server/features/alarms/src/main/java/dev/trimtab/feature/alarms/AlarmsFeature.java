@@ -50,7 +50,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.ArrayList;
 import java.util.List;

@@ -30,7 +30,7 @@ import dev.trimtab.feature.gitops.rest.RepositoryResource;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.queries.past.PastService;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
-import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.control.UnrestoredTargets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

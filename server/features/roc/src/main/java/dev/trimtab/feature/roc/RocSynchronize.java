@@ -7,9 +7,9 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.BackendCorrections;
-import dev.trimtab.southbound.BackendService;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.service.BackendCorrections;
+import dev.trimtab.southbound.service.BackendService;
 import java.util.ArrayList;
 import java.util.List;
 

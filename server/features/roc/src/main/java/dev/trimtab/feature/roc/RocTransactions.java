@@ -14,7 +14,7 @@ import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import java.nio.charset.StandardCharsets;

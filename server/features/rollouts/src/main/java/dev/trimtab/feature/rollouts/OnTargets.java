@@ -12,7 +12,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.StepFunction.Result;

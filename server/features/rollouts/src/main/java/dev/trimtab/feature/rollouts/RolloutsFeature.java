@@ -13,7 +13,7 @@ import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.instruments.metrics.Samples;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.net.URL;

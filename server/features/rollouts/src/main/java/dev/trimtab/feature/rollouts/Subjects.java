@@ -20,7 +20,7 @@ import dev.trimtab.feature.rollouts.health.HealthReader;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
 import java.util.List;

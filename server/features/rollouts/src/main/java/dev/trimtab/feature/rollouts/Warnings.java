@@ -4,7 +4,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -23,7 +23,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.service.BackendService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

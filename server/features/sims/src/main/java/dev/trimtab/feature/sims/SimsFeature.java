@@ -11,7 +11,7 @@ import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.service.BackendService;
 import java.util.Optional;
 
 /** Imports the files of SIM card vendors into Aether's sites, erases the keys of retired cards, and lets owners report a device lost. */

@@ -6,7 +6,7 @@ import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.southbound.control.UnrestoredTargets;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -25,7 +25,7 @@ import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.RowQuestion;
-import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.state.FreshState;
 import java.time.Duration;
 import java.util.ArrayList;

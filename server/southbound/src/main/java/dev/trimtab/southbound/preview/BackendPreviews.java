@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.preview;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.BackendPreview.Conflict;
@@ -188,7 +189,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
                 + (conflict.next() == null ? "replaces or deletes that" : "sets " + conflict.next());
     }
 
-    static String masked(VisibleTarget target, String text) {
+    public static String masked(VisibleTarget target, String text) {
         return SecretKeys.masked(target.model().root(), target.view().snapshot().masked(text));
     }
 }

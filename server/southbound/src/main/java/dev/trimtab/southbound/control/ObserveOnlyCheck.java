@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import com.google.common.base.Suppliers;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses changes of an observed target but its imports, and a switch to observing that would break a promise. */
-record ObserveOnlyCheck(RevisionMarks marks, Releases releases) implements AdmissionCheck {
+public record ObserveOnlyCheck(RevisionMarks marks, Releases releases) implements AdmissionCheck {
     @Override
     public Check place() {
         return Check.SETTINGS;

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.preview;
 
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Lineage;
@@ -14,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.EffectQuery;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks all adapters of a target what a change destroys or leaves without effect. One that cannot be asked is named as such. Thread-safe. */
-final class BackendEffects implements EffectSource {
+public final class BackendEffects implements EffectSource {
     /** An adapter inside the server starts anew with each change of its target's settings. */
     private static final Duration START_WAIT = Duration.ofSeconds(10);
 
@@ -39,7 +40,7 @@ final class BackendEffects implements EffectSource {
     private final ProxyEffects proxies;
     private final Function<TargetId, List<BackendController>> controllers;
 
-    BackendEffects(Targets targets, Function<TargetId, List<BackendController>> controllers) {
+    public BackendEffects(Targets targets, Function<TargetId, List<BackendController>> controllers) {
         this.targets = targets;
         this.proxies = new ProxyEffects(targets);
         this.controllers = controllers;
@@ -77,7 +78,7 @@ final class BackendEffects implements EffectSource {
     }
 
     /** The effects of the changes that a backend has not confirmed yet. */
-    static List<DestructiveEffect> ofWaiting(BackendController backend, TargetSnapshot present) {
+    public static List<DestructiveEffect> ofWaiting(BackendController backend, TargetSnapshot present) {
         return backend.confirmed()
                 .filter(given -> given.model().equals(present.model()))
                 .map(given -> ask(backend, given, present, false, false))

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.engine.failure.Failure;

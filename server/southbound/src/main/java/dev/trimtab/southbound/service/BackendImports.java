@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
@@ -27,6 +27,8 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.hold.Hold;

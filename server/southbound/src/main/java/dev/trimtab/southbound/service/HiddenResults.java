@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.CommitResult;

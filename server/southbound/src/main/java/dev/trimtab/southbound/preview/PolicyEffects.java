@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.preview;
 
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -11,6 +11,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.List;
 import java.util.Map;

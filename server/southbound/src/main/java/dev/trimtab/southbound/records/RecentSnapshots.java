@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.records;
 
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
@@ -6,6 +6,7 @@ import dev.trimtab.core.log.ResultStore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Southbound;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

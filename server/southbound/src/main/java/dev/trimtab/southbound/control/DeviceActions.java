@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Implements the actions {@code reboot} and {@code ping} of a target's entry in {@code system}. Thread-safe. */
-final class DeviceActions {
+public final class DeviceActions {
     private static final Path REBOOT = Path.parse("/system/targets/target/reboot");
     private static final Path PING = Path.parse("/system/targets/target/ping");
     private static final int DIGEST_LENGTH = 12;
@@ -39,7 +39,7 @@ final class DeviceActions {
     private final RevisionMarks marks;
     private final InstantSource clock;
 
-    DeviceActions(
+    public DeviceActions(
             Backends backends,
             BackendControllers controllers,
             ConfigStore store,
@@ -52,7 +52,7 @@ final class DeviceActions {
         this.clock = clock;
     }
 
-    Optional<ActionHandler> find(SchemaAction action) {
+    public Optional<ActionHandler> find(SchemaAction action) {
         return action.among(List.of(REBOOT, PING))
                 .map(path -> path.equals(REBOOT)
                         ? new Reboot()

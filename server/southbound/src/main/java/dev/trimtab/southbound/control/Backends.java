@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The targets' backends, without access control. {@link BackendService} adds rights and transactions. */
+/** The targets' backends, without access control. The package {@code service} adds rights and transactions. */
 public interface Backends extends AnswerSource {
     @Override
     default AnswerSource.Data data(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
@@ -126,10 +126,10 @@ public interface Backends extends AnswerSource {
 
     /** Gives some of the target's backends their configuration again, whatever they have, and ends their holds. */
     default void correct(
-            Principal user, TargetId target, Predicate<BackendController> which, BackendCorrections.Request request) {
+            Principal user, TargetId target, Predicate<BackendController> which, boolean freesValues, boolean mayDeleteMost) {
         of(target).stream()
                 .filter(which)
-                .forEach(one -> one.correct(user, request.freesValues(), request.mayDeleteMost()));
+                .forEach(one -> one.correct(user, freesValues, mayDeleteMost));
     }
 
     /**

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import static java.util.Objects.requireNonNull;
 
@@ -111,7 +111,7 @@ public final class BackendController implements Controller {
     private record Session(Backend backend, Drivers drivers, DeviceReadings readings) {}
 
     /** The services that the controllers of all backends share. */
-    record Shared(
+    public record Shared(
             ConfigStore store,
             Targets targets,
             Connector connector,
@@ -170,11 +170,11 @@ public final class BackendController implements Controller {
                 this::checkDrift);
     }
 
-    BackendId id() {
+    public BackendId id() {
         return id;
     }
 
-    ConnectionSettings connection() {
+    public ConnectionSettings connection() {
         return connection;
     }
 
@@ -183,27 +183,27 @@ public final class BackendController implements Controller {
         return runner.state();
     }
 
-    Status status() {
+    public Status status() {
         return state().status();
     }
 
     /** The results of its last comparison; empty until the controller runs. */
-    Optional<Watch.Findings> findings() {
+    public Optional<Watch.Findings> findings() {
         return Optional.ofNullable(session).map(_ -> state().watch().findings());
     }
 
     /** Does not block. */
-    void submit(Event event) {
+    public void submit(Event event) {
         runner.submit(event);
     }
 
     /** Starts a drift check that applies the policy, as the timer does. */
-    void checkDrift() {
+    public void checkDrift() {
         submit(new Event.ComparisonRequested(true));
     }
 
     /** Compares the backend with what it was given, and changes nothing. Blocks. */
-    Checked drift() throws InterruptedException {
+    public Checked drift() throws InterruptedException {
         Session running = session;
         return running == null
                 ? Checked.unknown(id.name(), "it is not connected yet")
@@ -236,7 +236,7 @@ public final class BackendController implements Controller {
     }
 
     /** Until the backend is connected, the stored record decides. */
-    Hold hold() {
+    public Hold hold() {
         Hold hold = state().hold();
         return hold.stage() == Hold.Stage.STORED ? storedHold() : hold;
     }
@@ -263,12 +263,12 @@ public final class BackendController implements Controller {
         }
     }
 
-    boolean isHeldAfterRestore() {
+    public boolean isHeldAfterRestore() {
         return shared.holds().has(id);
     }
 
     /** Returns the backend's answer to the transaction that has led to a configuration. */
-    Optional<TargetResult> result(TargetSnapshot of) {
+    public Optional<TargetResult> result(TargetSnapshot of) {
         return shared.outcomes()
                 .ofBackends(of.transaction(), id.target(), of.revision())
                 .getOrDefault(id.name(), Optional.empty());
@@ -300,7 +300,7 @@ public final class BackendController implements Controller {
     }
 
     /** Blocks. */
-    List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+    public List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
         if (connection.isObserved()) {
             return List.of();
         }
@@ -330,20 +330,20 @@ public final class BackendController implements Controller {
     }
 
     /** Compares the backend with a configuration, which it may not have got. Blocks. */
-    Observed observe(TargetSnapshot present) {
+    public Observed observe(TargetSnapshot present) {
         return hold().isComparable()
                 ? Observed.of(() -> running().drivers().get().observe(present, hold().isOn()))
                 : new Observed.Unknown(Cause.UNRESTORED, "the target is not restored");
     }
 
     /** Blocks. */
-    CorrectionPlan correctionPlan(TargetSnapshot present) {
+    public CorrectionPlan correctionPlan(TargetSnapshot present) {
         Cause held = hold().reason().map(Hold.Reason::cause).orElse(null);
         return CorrectionPlan.of(id.name(), observe(present), shared.clock().instant(), held);
     }
 
     /** From now on, a value of the device is drift where the import has found the default in use. */
-    void noteImport(TargetSnapshot after, List<Path> paths) {
+    public void noteImport(TargetSnapshot after, List<Path> paths) {
         List<Path> places =
                 ImportPlan.places(after, paths).stream().map(Instance::path).toList();
         new BackendRecords(shared.store(), id)
@@ -351,12 +351,12 @@ public final class BackendController implements Controller {
                 .add(after.revision(), places.isEmpty() ? List.of(Path.ROOT) : places);
     }
 
-    DeviceConfiguration discover(TargetSnapshot present) {
+    public DeviceConfiguration discover(TargetSnapshot present) {
         return ask(() -> running().drivers().get().discover(present));
     }
 
     /** Why the stored configuration may not be all that the device has at some schema nodes. Does not block. */
-    Optional<String> gap(List<Path> nodes) {
+    public Optional<String> gap(List<Path> nodes) {
         Session running = session;
         if (running != null
                 && running.backend().session() != 0
@@ -375,7 +375,7 @@ public final class BackendController implements Controller {
                                 + "; ask the devices (--devices)"));
     }
 
-    AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
+    public AnswerSource.Data read(TargetSnapshot stored, List<Path> nodes, AnswerSource.From from) {
         Session running = session;
         if (running == null) {
             return AnswerSource.Data.unknown(DeviceReadings.NOT_CONNECTED);
@@ -386,7 +386,7 @@ public final class BackendController implements Controller {
     }
 
     /** A device needs no notice. */
-    void prepareImport(String json) {
+    public void prepareImport(String json) {
         ask(() -> {
             Optional<Inspection> inspection = running().backend().inspection();
             if (inspection.isPresent()) {
@@ -396,7 +396,7 @@ public final class BackendController implements Controller {
         });
     }
 
-    String importProgress() {
+    public String importProgress() {
         return ask(() -> {
             Optional<Inspection> inspection = running().backend().inspection();
             return inspection.isPresent() ? inspection.get().progress() : "";
@@ -420,18 +420,18 @@ public final class BackendController implements Controller {
     }
 
     /** Returns false if the backend is known to be a device, or an adapter that destroys nothing. Does not block. */
-    boolean mayHaveEffects() {
+    public boolean mayHaveEffects() {
         return mayOffer(Backend.Features::hasEffects);
     }
 
     /** Does not block. */
-    boolean isDevice() {
+    public boolean isDevice() {
         return connection.adapter() == null
                 && drivers().filter(Drivers::isAdapter).isEmpty();
     }
 
     /** Returns false if the backend is known to be a device. Does not block. */
-    boolean mayBeAdapter() {
+    public boolean mayBeAdapter() {
         Session running = session;
         return mayOffer(_ -> running != null && running.backend().mayForecast());
     }
@@ -444,7 +444,7 @@ public final class BackendController implements Controller {
     }
 
     /** The adapter, once it has announced its features. Waits only for one that is starting inside the server. */
-    EffectQuery awaitAdapter(Duration longest) throws BackendRefusedException, BackendUnavailableException {
+    public EffectQuery awaitAdapter(Duration longest) throws BackendRefusedException, BackendUnavailableException {
         long deadline = System.nanoTime() + longest.toNanos();
         try {
             while (isStarting() && deadline - System.nanoTime() > 0) {
@@ -471,27 +471,27 @@ public final class BackendController implements Controller {
     }
 
     /** The connection; empty until it runs. */
-    Optional<Backend> backend() {
+    public Optional<Backend> backend() {
         return Optional.ofNullable(session).map(Session::backend);
     }
 
     /** Returns empty until the controller runs. */
-    Optional<Drivers> drivers() {
+    public Optional<Drivers> drivers() {
         return Optional.ofNullable(session).map(Session::drivers);
     }
 
     /** The configurations of which it may have something; none until it runs. */
-    List<TargetSnapshot> sent() {
+    public List<TargetSnapshot> sent() {
         return state().sent().snapshots();
     }
 
     /** The configuration that it has confirmed last; empty until it runs. */
-    Optional<TargetSnapshot> confirmed() {
+    public Optional<TargetSnapshot> confirmed() {
         return state().sent().confirmed();
     }
 
     /** Gives the backend its configuration again, also if it is held. The end of a hold is stored when this returns. */
-    void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
+    public void correct(Principal user, boolean freesValues, boolean mayDeleteMost) {
         submit(new Event.CorrectionRequested(user, freesValues, mayDeleteMost, storedHold()));
         try {
             runner.store();
@@ -501,7 +501,7 @@ public final class BackendController implements Controller {
     }
 
     /** Tells an adapter that one of its systems is the right one. Blocks. */
-    void trust(String system) {
+    public void trust(String system) {
         try {
             running()
                     .backend()

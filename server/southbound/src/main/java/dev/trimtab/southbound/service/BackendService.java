@@ -1,8 +1,10 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.preview.BackendPreviews;
 
 /** The users' operations on backends, with their rights. Every edge calls them. */
 public record BackendService(

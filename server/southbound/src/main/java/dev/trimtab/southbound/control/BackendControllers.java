@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one {@link BackendController} for each backend of each target, and restarts it when its settings change. Thread-safe. */
-final class BackendControllers {
+public final class BackendControllers {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int STARTS_AT_ONCE = 50;
@@ -55,13 +55,13 @@ final class BackendControllers {
         }
     }
 
-    BackendControllers(Targets targets, StateReports reports) {
+    public BackendControllers(Targets targets, StateReports reports) {
         this.targets = targets;
         this.reports = reports;
     }
 
     /** Returns the controller that starts their threads, a few at a time, so that a new leader takes writes meanwhile. */
-    Controller start(BackendController.Shared services) {
+    public Controller start(BackendController.Shared services) {
         shared = services;
         targets.onSettings(this::follow);
         configured().forEach(this::prepare);
@@ -88,13 +88,13 @@ final class BackendControllers {
     }
 
     /** A target's controllers, which start now if they have not yet. Waits while they are being restarted. */
-    synchronized List<BackendController> of(TargetId target) {
+    public synchronized List<BackendController> of(TargetId target) {
         startThreads(target);
         return peek(target);
     }
 
     /** As {@link #of} without waiting, so it is empty during a restart. */
-    List<BackendController> peek(TargetId target) {
+    public List<BackendController> peek(TargetId target) {
         Running present = running.get(target);
         return present == null ? List.of() : present.backends();
     }
@@ -105,7 +105,7 @@ final class BackendControllers {
                 .toList();
     }
 
-    Stream<TargetId> configured() {
+    public Stream<TargetId> configured() {
         return targets.all().stream()
                 .map(view -> view.snapshot().target())
                 .filter(target -> targets.settings(target).isPresent());
@@ -161,7 +161,7 @@ final class BackendControllers {
     }
 
     /** New controllers begin with the newest configuration, so no backend gets one from before a release. */
-    synchronized void restart(TargetId target) {
+    public synchronized void restart(TargetId target) {
         Running present = running.get(target);
         if (present != null && targets.settings(target).isPresent()) {
             stop(target, present);
@@ -170,14 +170,14 @@ final class BackendControllers {
     }
 
     /** Retries the refused changes of all targets of an adapter. */
-    synchronized void retryAt(ConnectionSettings adapter) {
+    public synchronized void retryAt(ConnectionSettings adapter) {
         all().stream()
                 .filter(backend -> AdapterRecord.address(backend.connection()).equals(AdapterRecord.address(adapter)))
                 .forEach(backend -> backend.submit(new Event.Signalled()));
     }
 
     /** Wakes the reconcilers that save a device's changes once they are final. */
-    void saveIfDue(TargetId target) {
+    public void saveIfDue(TargetId target) {
         of(target).stream()
                 .filter(backend -> backend.connection().saveMode() == SaveMode.BY_SERVER)
                 .forEach(backend -> backend.submit(new Event.Signalled()));
@@ -222,7 +222,7 @@ final class BackendControllers {
         }));
     }
 
-    void close() {
+    public void close() {
         closed = true;
         List<Running> stopping;
         synchronized (this) {

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -16,8 +16,11 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.loop.Status;
+import dev.trimtab.southbound.preview.BackendPreviews;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.List;
 
 /** Adds each committed change to the backlogs of its target's backends. */
-final class ChangeDispatcher implements Controller {
+public final class ChangeDispatcher implements Controller {
     private static final Duration POLL = Duration.ofSeconds(30);
 
     private final Targets targets;
     private final BackendControllers controllers;
     private final ChangeFeed.Cursor cursor;
 
-    ChangeDispatcher(Targets targets, BackendControllers controllers) {
+    public ChangeDispatcher(Targets targets, BackendControllers controllers) {
         this.targets = targets;
         this.controllers = controllers;
         this.cursor = targets.feed()

@@ -1,9 +1,9 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.BackendDrift.VisibleDrift;
+import dev.trimtab.southbound.service.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.stream.Collectors;

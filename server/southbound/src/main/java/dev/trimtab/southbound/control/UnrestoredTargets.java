@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;

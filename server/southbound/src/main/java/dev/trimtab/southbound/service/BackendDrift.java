@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -12,14 +12,17 @@ import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
+import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.drift.CorrectionPlan;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.HostKeys;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.Revocation;
+import dev.trimtab.southbound.preview.BackendEffects;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.service.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.SystemHealth;
 import java.util.List;
@@ -142,7 +145,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 one.trust(request.trusted());
             }
         }
-        backends.correct(principal, target, chosen::contains, request);
+        backends.correct(principal, target, chosen::contains, request.freesValues(), request.mayDeleteMost());
         return new Requested(holds, withheld);
     }
 

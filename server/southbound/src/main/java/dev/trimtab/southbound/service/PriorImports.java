@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.service;
 
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
@@ -17,6 +17,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.BackendController;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.MissingNodes;

@@ -1,4 +1,4 @@
-package dev.trimtab.southbound;
+package dev.trimtab.southbound.control;
 
 import dev.trimtab.connections.Later;
 import dev.trimtab.core.log.Table;
