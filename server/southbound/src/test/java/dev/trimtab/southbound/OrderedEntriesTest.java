@@ -2,11 +2,11 @@ package dev.trimtab.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -58,17 +58,22 @@ class OrderedEntriesTest {
         router.device().conceal();
 
         var request = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false);
-        router.delivered(router.server.service().commit(router.server.service().rollbacks().undoing(request, true)));
+        router.delivered(router.server
+                .service()
+                .commit(router.server.service().rollbacks().undoing(request, true)));
 
         assertThat(router.device().at(ACTION)).isEqualTo("\"pass\"");
     }
 
     private CommitResult insertWhileUpdatesAreIgnored() {
         router.device().habit = device -> device.remove("/net/rule");
-        CommitResult insert = router.delivered(router.server.commit(Operation.Replace.ofJson(
-                ConfiguredRouter.ROUTER,
-                Path.parse("/net/rule"),
-                ConfiguredRouter.json("[{'id':'0','action':'log'},{'id':'1','action':'pass'},{'id':'2','action':'log'},{'id':'3','action':'drop'}]"))));
+        CommitResult insert = router.delivered(
+                router.server.commit(
+                        Operation.Replace.ofJson(
+                                ConfiguredRouter.ROUTER,
+                                Path.parse("/net/rule"),
+                                ConfiguredRouter.json(
+                                        "[{'id':'0','action':'log'},{'id':'1','action':'pass'},{'id':'2','action':'log'},{'id':'3','action':'drop'}]"))));
         router.device().habit = _ -> {};
         return insert;
     }

@@ -1,11 +1,6 @@
 package dev.trimtab.southbound.apply;
 
 import com.google.common.collect.Sets;
-import java.util.Collections;
-import dev.trimtab.southbound.records.Overwritten;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.southbound.diff.UserOrder;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -16,6 +11,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -24,6 +20,7 @@ import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -35,14 +32,17 @@ import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.DeviceMemory.Fact;
 import dev.trimtab.southbound.records.DeviceMemory.Kind;
+import dev.trimtab.southbound.records.Overwritten;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Reads the places of a change from a device that has confirmed it, and notes in the {@link DeviceMemory} what the device made of them. A
@@ -88,7 +88,10 @@ public final class ReadBack {
 
         if (!plan.isWhole()) {
             return new Before(
-                    places, places.isEmpty() ? Optional.empty() : read(() -> plan.reads().beforeWriting(places, intended)));
+                    places,
+                    places.isEmpty()
+                            ? Optional.empty()
+                            : read(() -> plan.reads().beforeWriting(places, intended)));
         }
         return new Before(
                 places,
@@ -186,7 +189,8 @@ public final class ReadBack {
         List<Path> places =
                 Stream.concat(plan.places().stream(), before.places().stream()).toList();
         var device = reads.again();
-        boolean deletesAnywhere = state.policy().isExclusive() && plan.corrected().stream().anyMatch(Edit.Delete.class::isInstance);
+        boolean deletesAnywhere =
+                state.policy().isExclusive() && plan.corrected().stream().anyMatch(Edit.Delete.class::isInstance);
         PresentTree present = read(() -> !plan.isWhole()
                         ? device.at(places, intended)
                         : deletesAnywhere ? device.whole(intended) : device.all(ours(intended, plan), intended))
@@ -199,7 +203,9 @@ public final class ReadBack {
                 intended,
                 present,
                 list -> (LeafListValues.isShared(list, claims)
-                        || (plan.isWhole() && memory.isShared(list.instance().path()))) && !hasRemovedValue(list.instance(), plan, present));
+                                || (plan.isWhole()
+                                        && memory.isShared(list.instance().path())))
+                        && !hasRemovedValue(list.instance(), plan, present));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
         Map<Path, LeftBehind> kept = new LinkedHashMap<>();
@@ -237,7 +243,9 @@ public final class ReadBack {
     private static boolean mayBeHidden(Path node, Plan plan, Before before, DeviceReads device) {
         Instance at = PathResolver.logged(plan.to().model(), node);
         return !plan.reads().hasShown(at)
-                && before.present().filter(earlier -> earlier.configures(at, device.areExact())).isEmpty()
+                && before.present()
+                        .filter(earlier -> earlier.configures(at, device.areExact()))
+                        .isEmpty()
                 && !device.showsOtherCase(at, plan.to(), List.of());
     }
 
@@ -309,9 +317,10 @@ public final class ReadBack {
     /** The deleted entries that the device still has, and the deleted leaves that still have our value. */
     private Stream<Path> kept(Plan plan, PresentTree present, Comparison comparison) {
         // At an exclusive device, a replacement deletes too.
-        Stream<Path> replaced = plan.services() != null
-                ? Stream.empty() : plan.restoration().route().removed().stream();
-        return Stream.concat(plan.removed().stream(), replaced).distinct()
+        Stream<Path> replaced =
+                plan.services() != null ? Stream.empty() : plan.restoration().route().removed().stream();
+        return Stream.concat(plan.removed().stream(), replaced)
+                .distinct()
                 .filter(path -> plan.from().stream()
                         .anyMatch(old -> Nodes.at(old, path).stream()
                                 .anyMatch(node -> Nodes.isEntity(node.instance())
@@ -329,15 +338,19 @@ public final class ReadBack {
                 .filter(node -> node.kind() == Overwritten.Kind.VALUE)
                 .map(node -> new Edit.Delete(node.path(), node.text()));
         return Stream.concat(overwritten, plan.corrected().stream())
-                .filter(edit -> edit instanceof Edit.Delete && Nodes.at(plan.to(), edit.path()).isEmpty()
-                        && !Nodes.isWithin(edit.path(), Sets.union(named, plan.leftBehind().keySet())))
-                .filter(edit -> PathResolver.expand(model, edit.path(), present.root()).stream().anyMatch(shown -> {
-                    SchemaNode schema = shown.instance().schema();
-                    NormalizedNode old = TreeEdits.decode(model, shown.instance(), String.valueOf(edit.before()));
-                    return Nodes.isValue(schema)
-                            ? UserOrder.isSame(old, shown.node()) && !Nodes.isDefault(schema, old)
-                            : Nodes.leaves(shown.node()) >= Nodes.leaves(old);
-                }))
+                .filter(edit -> edit instanceof Edit.Delete
+                        && Nodes.at(plan.to(), edit.path()).isEmpty()
+                        && !Nodes.isWithin(
+                                edit.path(), Sets.union(named, plan.leftBehind().keySet())))
+                .filter(edit -> PathResolver.expand(model, edit.path(), present.root()).stream()
+                        .anyMatch(shown -> {
+                            SchemaNode schema = shown.instance().schema();
+                            NormalizedNode old =
+                                    TreeEdits.decode(model, shown.instance(), String.valueOf(edit.before()));
+                            return Nodes.isValue(schema)
+                                    ? UserOrder.isSame(old, shown.node()) && !Nodes.isDefault(schema, old)
+                                    : Nodes.leaves(shown.node()) >= Nodes.leaves(old);
+                        }))
                 .map(Edit::path)
                 .distinct()
                 .toList();

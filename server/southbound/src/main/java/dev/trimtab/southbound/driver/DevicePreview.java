@@ -93,7 +93,9 @@ public final class DevicePreview {
                 after,
                 new Backlog.Waiting(List.of(step), after, false, false, null),
                 waiting.isEmpty(),
-                state().sent().unconfirmed().isEmpty() ? Known.confirmed(base) : Known.confirmed(base).failed(),
+                state().sent().unconfirmed().isEmpty()
+                        ? Known.confirmed(base)
+                        : Known.confirmed(base).failed(),
                 present.time());
         Plan plan;
         try {
@@ -153,7 +155,9 @@ public final class DevicePreview {
     private String tell(PreviewLine line, BinaryOperator<String> words) {
         lines.add(line);
         return line.mark() + " " + line.place()
-                + words.apply(shown(line.place(), line.before().json()), shown(line.place(), line.after().json()));
+                + words.apply(
+                        shown(line.place(), line.before().json()),
+                        shown(line.place(), line.after().json()));
     }
 
     private String tell(char mark, Path place, Content before, Content after, String words) {
@@ -206,15 +210,20 @@ public final class DevicePreview {
             case VALUE, ENTRY, UNKNOWN -> Stream.empty();
         });
         add(
-                Stream.concat(conflicts.stream().map(node -> line(node, plan)), others).toList(),
-                conflicts.stream().limit(LINES_MAX).map(node -> conflict(node, plan)).toList(),
+                Stream.concat(conflicts.stream().map(node -> line(node, plan)), others)
+                        .toList(),
+                conflicts.stream()
+                        .limit(LINES_MAX)
+                        .map(node -> conflict(node, plan))
+                        .toList(),
                 all);
     }
 
     private PreviewLine overwriting(Node node, Plan plan) {
         Path path = node.path();
         Content before = switch (node.kind()) {
-            case ORDER -> order(entries(node).filter(entry -> !Nodes.at(plan.to(), entry).isEmpty()));
+            case ORDER ->
+                order(entries(node).filter(entry -> !Nodes.at(plan.to(), entry).isEmpty()));
             case ABSENT -> NOTHING;
             case UNKNOWN -> OTHER;
             case VALUE, ENTRY -> value(node.text());
@@ -225,7 +234,8 @@ public final class DevicePreview {
     private Conflict conflict(Node node, Plan plan) {
         Path path = node.path();
         PreviewLine line = overwriting(node, plan);
-        boolean hasValue = node.kind() == Kind.ORDER || Nodes.isValue(PathResolver.logged(present.model(), path).schema());
+        boolean hasValue = node.kind() == Kind.ORDER
+                || Nodes.isValue(PathResolver.logged(present.model(), path).schema());
         return new Conflict(
                 path,
                 line.before().equals(OTHER) ? Mask.JSON : shown(path, line.before()),
@@ -238,7 +248,8 @@ public final class DevicePreview {
         Stream<Match> found = Nodes.at(configuration, node.path()).stream();
         return node.kind() == Kind.ORDER
                 ? order(found.map(entry -> entry.instance().path()))
-                : Content.of(found.findFirst().map(one -> JsonWriter.text(one.instance().schema(), one.node())));
+                : Content.of(found.findFirst()
+                        .map(one -> JsonWriter.text(one.instance().schema(), one.node())));
     }
 
     private static Content value(String json) {
@@ -261,14 +272,16 @@ public final class DevicePreview {
     private String line(Node node, Plan plan) {
         PreviewLine line = overwriting(node, plan);
         Path path = node.path();
-        String configured = Nodes.json(present, path).map(json -> shown(path, json)).orElse(null);
+        String configured =
+                Nodes.json(present, path).map(json -> shown(path, json)).orElse(null);
         return tell(line, (before, after) -> switch (node.kind()) {
             case ABSENT ->
                 " is missing on the device"
                         + (Nodes.isEntity(PathResolver.logged(present.model(), path)) ? "; it is written whole" : "");
             case ORDER ->
                 " has another order on the device"
-                        + (plan.restoration().restored().stream().anyMatch(back -> back.path().equals(path))
+                        + (plan.restoration().restored().stream()
+                                        .anyMatch(back -> back.path().equals(path))
                                 ? ""
                                 : "; it gets the configured one")
                         + ": " + before + " becomes " + after;
@@ -281,7 +294,8 @@ public final class DevicePreview {
             case VALUE, ENTRY ->
                 (Mask.JSON.equals(before)
                                 ? " has another secret value on the device"
-                                : " is " + before + " on the device" + (configured == null ? "" : ", not " + configured))
+                                : " is " + before + " on the device"
+                                        + (configured == null ? "" : ", not " + configured))
                         + (line.after().equals(NOTHING)
                                 ? "; it is deleted"
                                 : Mask.JSON.equals(after) ? "; it is overwritten" : "; it becomes " + after);
@@ -302,13 +316,18 @@ public final class DevicePreview {
                             && plan.restoration().drifted().contains(list)
                             && !Nodes.at(present, list).isEmpty();
                     var line = new PreviewLine(
-                            isCorrected ? '!' : '~', list, UNSAID, value(Nodes.json(plan.to(), list).orElse("[]")));
-                    return tell(line, (_, values) -> " becomes " + values
-                            + " on the device, which keeps the edits of others"
-                            + (isCorrected
-                                    ? ". Those are drift, and its next check corrects them unless you run 'trimtab drift "
-                                            + present.target() + " --adopt'"
-                                    : ""));
+                            isCorrected ? '!' : '~',
+                            list,
+                            UNSAID,
+                            value(Nodes.json(plan.to(), list).orElse("[]")));
+                    return tell(
+                            line,
+                            (_, values) -> " becomes " + values
+                                    + " on the device, which keeps the edits of others"
+                                    + (isCorrected
+                                            ? ". Those are drift, and its next check corrects them unless you run 'trimtab drift "
+                                                    + present.target() + " --adopt'"
+                                            : ""));
                 })
                 .sorted();
     }
@@ -400,19 +419,31 @@ public final class DevicePreview {
         Path path = node.path();
         return switch (node.kind()) {
             case UNKNOWN ->
-                tell('!', path, UNSAID, content(node, plan.to()), " gets the earlier configured value, since the device's own was not saved");
+                tell(
+                        '!',
+                        path,
+                        UNSAID,
+                        content(node, plan.to()),
+                        " gets the earlier configured value, since the device's own was not saved");
             case ORDER -> tell('~', path, UNSAID, order(entries(node)), " gets the order that it had on the device");
             case ABSENT ->
                 plan.change().updates().stream()
                         .filter(rest -> rest.path().equals(path))
                         .findFirst()
                         .map(rest -> value(new String(rest.json(), StandardCharsets.UTF_8)))
-                        .map(rest -> tell('!', path, UNSAID, rest, " was missing on the device; the values of others in it stay"))
-                        .orElseGet(() -> tell('-', path, UNSAID, NOTHING, " was missing on the device, and is left out"));
+                        .map(rest -> tell(
+                                '!', path, UNSAID, rest, " was missing on the device; the values of others in it stay"))
+                        .orElseGet(
+                                () -> tell('-', path, UNSAID, NOTHING, " was missing on the device, and is left out"));
             case ENTRY -> tell('=', path, UNSAID, Content.of(PreviewLine.Kind.ENTRY), " stays on the device");
             case VALUE ->
                 Nodes.json(present, path).equals(Optional.of(node.text()))
-                        ? tell('=', path, UNSAID, plan.writes(path) ? value(node.text()) : UNCHANGED, " stays on the device")
+                        ? tell(
+                                '=',
+                                path,
+                                UNSAID,
+                                plan.writes(path) ? value(node.text()) : UNCHANGED,
+                                " stays on the device")
                         : returns(path, node.text());
         };
     }
@@ -438,18 +469,29 @@ public final class DevicePreview {
     private Stream<String> leftBehind(Plan plan) {
         Predicate<Path> isRequested = change.rendered().negate();
         Stream<String> entries = Maps.filterKeys(plan.leftBehind(), isRequested::test).entrySet().stream()
-                .map(left -> tell('!', left.getKey(), UNSAID, Content.of(switch (left.getValue()) {
-                    case SHARED, NOT_SHOWN -> PreviewLine.Kind.REST;
-                    case UNRESTORED, ATTRIBUTE, KEPT -> PreviewLine.Kind.UNCHANGED;
-                }), " afterwards: " + left.getValue().words()));
+                .map(left -> tell(
+                        '!',
+                        left.getKey(),
+                        UNSAID,
+                        Content.of(
+                                switch (left.getValue()) {
+                                    case SHARED, NOT_SHOWN -> PreviewLine.Kind.REST;
+                                    case UNRESTORED, ATTRIBUTE, KEPT -> PreviewLine.Kind.UNCHANGED;
+                                }),
+                        " afterwards: " + left.getValue().words()));
         Stream<String> defaults = plan.removed().stream()
                 .filter(isRequested)
                 .filter(path -> ChangedPaths.isWithin(path, plan.leftBehind().keySet()))
                 .flatMap(path -> Nodes.at(present, path).stream())
                 .filter(leaf -> !leaf.instance().schema().defaults().isEmpty()
                         && !Nodes.isDefault(leaf.instance().schema(), leaf.node()))
-                .map(leaf -> tell('!', leaf.instance().path(), UNSAID, NOTHING, " falls back to its default, "
-                        + String.join(", ", leaf.instance().schema().defaults())));
+                .map(leaf -> tell(
+                        '!',
+                        leaf.instance().path(),
+                        UNSAID,
+                        NOTHING,
+                        " falls back to its default, "
+                                + String.join(", ", leaf.instance().schema().defaults())));
         return Stream.concat(entries, defaults);
     }
 
@@ -471,7 +513,10 @@ public final class DevicePreview {
 
     private Stream<String> removed(OwnedList list, Predicate<NodeKey> stays) {
         return Stream.concat(
-                list.deletes(stays).stream().map(edit -> tell(new PreviewLine('-', edit.path(), value(edit.before()), NOTHING), (before, _) -> " " + before)),
+                list.deletes(stays).stream()
+                        .map(edit -> tell(
+                                new PreviewLine('-', edit.path(), value(edit.before()), NOTHING),
+                                (before, _) -> " " + before)),
                 list.unreadable().stream()
                         .filter(entry -> !stays.test(NodeKey.of(entry)))
                         .map(entry -> "! " + entry + " cannot be removed: it has nodes that the model does not know"));

@@ -1,16 +1,15 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.records.Overwritten.Node;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -18,6 +17,7 @@ import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,9 @@ public record ChangePlanner(DeliveryState state, long term) {
         return new Plan(
                 diff.change(term),
                 restoration.keeping(diff.keptDrift()).between(List.of(), ofOthers, List.of(), List.of()),
-                ChangedPaths.outermost(Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path)).toList()),
+                ChangedPaths.outermost(
+                        Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path))
+                                .toList()),
                 diff.removed(),
                 leftBehind,
                 List.of(),

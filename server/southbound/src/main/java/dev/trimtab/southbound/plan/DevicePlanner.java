@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.engine.schema.Match;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.model.PathElement;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
@@ -104,7 +104,8 @@ final class GoneEntries {
     }
 
     /** A part of a rule may match everything, so an edit in one waits for a read. An automatic undo does not, since it may end an outage. */
-    private void requireReadRules(List<Path> written, Plan plan, List<LoggedChange> changes) throws BackendRefusedException {
+    private void requireReadRules(List<Path> written, Plan plan, List<LoggedChange> changes)
+            throws BackendRefusedException {
         List<Path> rules = written.stream()
                 .flatMap(node -> sent(node, plan.from()))
                 .filter(entry -> UserOrder.isEntry(entry) && !reads.hasShown(entry))
@@ -112,11 +113,13 @@ final class GoneEntries {
                 .distinct()
                 .toList();
         if (!rules.isEmpty()
-                && reads.optional(() -> reads.beforeWriting(List.of(), rules, plan.to())).isEmpty()
+                && reads.optional(() -> reads.beforeWriting(List.of(), rules, plan.to()))
+                        .isEmpty()
                 && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
-            throw new BackendRefusedException("nothing is sent, since the device cannot be read, and would get only a part of "
-                    + StateReport.listed(rules)
-                    + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
+            throw new BackendRefusedException(
+                    "nothing is sent, since the device cannot be read, and would get only a part of "
+                            + StateReport.listed(rules)
+                            + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
         }
     }
 
@@ -124,9 +127,11 @@ final class GoneEntries {
     private boolean isAutomaticUndo(LoggedChange change, List<LoggedChange> waiting) {
         return change.lineage().keepsDrift()
                 || (change.lineage().isUndo()
-                        && state.history().undoneBy(change)
+                        && state.history()
+                                .undoneBy(change)
                                 .filter(undone -> undone.lineage().isTimed()
-                                        || waiting.stream().anyMatch(one -> one.revision().equals(undone.revision())))
+                                        || waiting.stream()
+                                                .anyMatch(one -> one.revision().equals(undone.revision())))
                                 .isPresent());
     }
 
@@ -152,7 +157,9 @@ final class GoneEntries {
      */
     List<Path> lostBy(LoggedChange undo, TargetSnapshot intended) {
         List<Node> saved = state.history().overwritten(undo.lineage().undone()).orElse(null);
-        if (saved == null || !state.policy().readsBack() || !undo.change().model().equals(intended.model().id())) {
+        if (saved == null
+                || !state.policy().readsBack()
+                || !undo.change().model().equals(intended.model().id())) {
             return List.of();
         }
         List<Path> lost = undo.edits().stream()
@@ -161,7 +168,7 @@ final class GoneEntries {
                 .map(at -> Nodes.list(at.path()))
                 .distinct()
                 .flatMap(list -> rewrittenWith(list, saved, intended))
-.distinct()
+                .distinct()
                 .filter(entry -> !entry.hasWildcard() && isGone(PathResolver.logged(intended.model(), entry), intended))
                 .toList();
         return !lost.isEmpty() && state.history().undoesDifference(undo) ? lost : List.of();
@@ -174,7 +181,8 @@ final class GoneEntries {
                 .findFirst()
                 .orElseGet(() -> ChangedNodes.order(intended, list, list));
         Stream<Path> beside = Nodes.at(intended, list.parent().child(PathElement.ANY)).stream()
-                .filter(node -> state.policy().isExclusive() && !Nodes.isDefault(node.instance().schema(), node.node()))
+                .filter(node -> state.policy().isExclusive()
+                        && !Nodes.isDefault(node.instance().schema(), node.node()))
                 .map(node -> node.instance().path())
                 .filter(node -> !Nodes.isWithin(node, list));
         return Stream.concat(order.text().lines().map(Path::parse), beside);

@@ -120,7 +120,9 @@ public final class MergedLists {
                         .flatMap(node -> values(node, at))
                         .orElse(after);
                 // A device that has taken only the delete of the undone change gets its earlier values back.
-                boolean isLost = present.isEmpty() && change.lineage().isUndo() && state.history().undoesDifference(change);
+                boolean isLost = present.isEmpty()
+                        && change.lineage().isUndo()
+                        && state.history().undoesDifference(change);
                 next.put(path, isLost ? earlier : merged(at, present, before, after, earlier));
             } else if (isRendered.test(path)) {
                 next.put(path, merged(at, present, before, after, withPrior(at, after, before)));

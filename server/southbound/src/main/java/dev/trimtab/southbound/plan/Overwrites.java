@@ -242,7 +242,9 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         Map<Path, Node> nodes = new LinkedHashMap<>();
         BiPredicate<Instance, Path> note = (at, cause) -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST
-                    && (isRendered.test(at.path()) || (at.path().equals(cause) && changed.after().read(at.id()).isEmpty()));
+                    && (isRendered.test(at.path())
+                            || (at.path().equals(cause)
+                                    && changed.after().read(at.id()).isEmpty()));
             boolean isOurs = sent.stream()
                     .anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));
             if (isOurs || isMerged || !Nodes.isValue(at.schema())) {

@@ -110,7 +110,9 @@ public record Plan(
                 .collect(Collectors.toSet());
         Set<String> sent = LeafListValues.sent(at, from());
         Set<String> next = LeafListValues.sent(at, List.of(to()));
-        return !next.isEmpty() && next.containsAll(Sets.difference(shown, sent)) && shown.containsAll(Sets.intersection(next, sent));
+        return !next.isEmpty()
+                && next.containsAll(Sets.difference(shown, sent))
+                && shown.containsAll(Sets.intersection(next, sent));
     }
 
     /** Whether the plan changes an order at the device that none of the sent configurations has. */
@@ -144,8 +146,10 @@ public record Plan(
                 .filter(node -> {
                     Optional<String> next = Nodes.json(to(), node.path());
                     return switch (node.kind()) {
-                        case VALUE -> !next.equals(Optional.of(node.text())) && !keepsValuesOfOthers(node)
-                                && reaches(node, next.isEmpty());
+                        case VALUE ->
+                            !next.equals(Optional.of(node.text()))
+                                    && !keepsValuesOfOthers(node)
+                                    && reaches(node, next.isEmpty());
                         case ABSENT ->
                             Nodes.at(to(), node.path()).stream()
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));

@@ -82,7 +82,8 @@ public final class PriorState {
     }
 
     /** The saved nodes that a change of a dry run would bring back. */
-    public static List<Match> returning(PriorValues prior, List<TargetSnapshot> sent, TargetChange change, TargetSnapshot present) {
+    public static List<Match> returning(
+            PriorValues prior, List<TargetSnapshot> sent, TargetChange change, TargetSnapshot present) {
         return prior.read().isEmpty() ? List.of() : new PriorState(present, sent, change, prior).restored();
     }
 
@@ -98,7 +99,8 @@ public final class PriorState {
                         .toList());
         this.values = new LinkedHashMap<>(prior.read());
         this.positions = prior.positions();
-        forget(Maps.filterEntries(values, one -> one.getValue().cover() == Cover.NOTHING || !wasSentOver(one.getKey(), one.getValue())));
+        forget(Maps.filterEntries(
+                values, one -> one.getValue().cover() == Cover.NOTHING || !wasSentOver(one.getKey(), one.getValue())));
         values.replaceAll((node, saved) -> {
             boolean staysOwned = PriorValues.isOfOwnedList(node, saved)
                     && !TargetChange.RELEASED.equals(

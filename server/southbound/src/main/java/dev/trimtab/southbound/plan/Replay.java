@@ -205,18 +205,22 @@ public final class Replay {
             return next;
         }
         ChangedNodes changed = nodes(imported);
-        List<Path> places = edits.stream().filter(edit -> !isAsBefore(edit, sent)).map(Edit::path).toList();
-        List<Node> waiting = new ChangedNodes(changed.before(), sent, places, _ -> false).values().stream()
-                .filter(node -> node.kind() != Kind.ORDER
-                        && (!changed.contains(node.path()) || imported.lineage().merged().contains(node.path())))
+        List<Path> places = edits.stream()
+                .filter(edit -> !isAsBefore(edit, sent))
+                .map(Edit::path)
                 .toList();
+        List<Node> waiting = new ChangedNodes(changed.before(), sent, places, _ -> false)
+                .values().stream()
+                        .filter(node -> node.kind() != Kind.ORDER
+                                && (!changed.contains(node.path())
+                                        || imported.lineage().merged().contains(node.path())))
+                        .toList();
         return Restoration.with(next, waiting);
     }
 
     /** An undo also deletes what gives way to the values that return, such as another case of their choice. */
     private boolean wasImported(Edit edit, LoggedChange undo) {
-        return state.history()
-                .undoneBy(undo).stream()
+        return state.history().undoneBy(undo).stream()
                 .allMatch(undone -> !undone.lineage().isUndo() || edit instanceof Edit.Put);
     }
 
@@ -233,7 +237,8 @@ public final class Replay {
         Instance at = PathResolver.logged(sent.model(), edit.path());
         String json = edit.before();
         return UserOrder.isSame(
-                json == null ? null : TreeEdits.decode(sent.model(), at, json), sent.read(at.id()).orElse(null));
+                json == null ? null : TreeEdits.decode(sent.model(), at, json),
+                sent.read(at.id()).orElse(null));
     }
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
@@ -520,13 +525,20 @@ public final class Replay {
         List<Node> surplus = savings.values().stream()
                 .flatMap(saving -> saving.nodes().stream().flatMap(List::stream))
                 .filter(shown -> shown.kind() == Kind.VALUE
-                        && from.stream().allMatch(one -> Nodes.at(one, shown.path()).isEmpty())
-                        && wanted.stream().anyMatch(back -> back.kind() == Kind.ABSENT && back.path().equals(shown.path())))
+                        && from.stream()
+                                .allMatch(one -> Nodes.at(one, shown.path()).isEmpty())
+                        && wanted.stream()
+                                .anyMatch(back -> back.kind() == Kind.ABSENT
+                                        && back.path().equals(shown.path())))
                 .toList();
         // The route has to start at a value of others, so that an undo which restores its absence deletes it.
-        result = result.between(surplus, List.of(), List.of(), surplus.stream().map(Node::path).toList());
+        result = result.between(
+                surplus, List.of(), List.of(), surplus.stream().map(Node::path).toList());
         if (!lost.isEmpty() && !result.route().isWhole()) {
-            result = result.lacking(lost, intended, lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
+            result = result.lacking(
+                    lost,
+                    intended,
+                    lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
         }
         return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
     }

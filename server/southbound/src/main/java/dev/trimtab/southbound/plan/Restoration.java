@@ -57,8 +57,7 @@ public record Restoration(
                         || Nodes.json(intended, node.path()).isPresent())
                 .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
-        TargetSnapshot to =
-                with(intended, restored);
+        TargetSnapshot to = with(intended, restored);
         List<Path> unrestored = new ArrayList<>();
         List<Path> drifted = new ArrayList<>();
         List<Edit> released = new ArrayList<>(unwritten);
@@ -169,7 +168,8 @@ public record Restoration(
     static TargetSnapshot with(TargetSnapshot configuration, List<Node> nodes) {
         return nodes.isEmpty()
                 ? configuration
-                : Nodes.changed(configuration, draft -> nodes.forEach(node -> write(node, draft, configuration.model())));
+                : Nodes.changed(
+                        configuration, draft -> nodes.forEach(node -> write(node, draft, configuration.model())));
     }
 
     private static void write(Node node, TreeDraft draft, LoadedModel model) {

@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.tree.Edit;
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -10,8 +7,10 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -20,9 +19,9 @@ import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Fits the saved nodes that return to what has happened since they were saved. People's undos and services share these guards. */
@@ -63,8 +62,10 @@ final class ReturningNodes {
         List<TargetSnapshot> sent = Route.allSent(state).stream()
                 .filter(one -> one.model().equals(intended.model()))
                 .toList();
-        boolean isDisplaced = !at.isEntry() && sent.stream().allMatch(one -> one.read(at.id()).isEmpty());
-        return sent.stream().anyMatch(one -> gone.around(at.path(), List.of(one)).isPresent())
+        boolean isDisplaced =
+                !at.isEntry() && sent.stream().allMatch(one -> one.read(at.id()).isEmpty());
+        return sent.stream()
+                        .anyMatch(one -> gone.around(at.path(), List.of(one)).isPresent())
                 || isTaken(at, isDisplaced ? JsonWriter.text(at.schema(), saved.node()) : null, sent);
     }
 
@@ -83,12 +84,14 @@ final class ReturningNodes {
         TargetSnapshot shown = reads.optional(() -> reads.beforeWriting(List.of(at.path()), intended))
                 .map(present -> Nodes.with(intended, present.tree()))
                 .orElse(empty);
-        return new ChangedNodes(saved, shown, List.of(at.path()), _ -> false).values().stream()
-                .filter(node -> node.kind() == Kind.VALUE)
-                .flatMap(node -> Nodes.at(shown, node.path()).stream())
-                .anyMatch(leaf -> !Nodes.isDefault(leaf.instance().schema(), leaf.node())
-                        && sent.stream().noneMatch(one -> one.model().equals(intended.model())
-                                && ChangedNodes.agree(one, shown, leaf.instance())));
+        return new ChangedNodes(saved, shown, List.of(at.path()), _ -> false)
+                .values().stream()
+                        .filter(node -> node.kind() == Kind.VALUE)
+                        .flatMap(node -> Nodes.at(shown, node.path()).stream())
+                        .anyMatch(leaf -> !Nodes.isDefault(leaf.instance().schema(), leaf.node())
+                                && sent.stream()
+                                        .noneMatch(one -> one.model().equals(intended.model())
+                                                && ChangedNodes.agree(one, shown, leaf.instance())));
     }
 
     /** A leaf-list that returns gets the values that services have added meanwhile. */

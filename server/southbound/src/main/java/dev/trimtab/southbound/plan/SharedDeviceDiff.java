@@ -1,12 +1,11 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.Overwritten;
-import dev.trimtab.engine.json.JsonWriter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
@@ -27,6 +26,7 @@ import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.KeptNodes;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import dev.trimtab.southbound.records.PriorPositions;
 import java.util.ArrayList;
@@ -104,7 +104,8 @@ public final class SharedDeviceDiff {
                 positions,
                 writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = prior.restored().stream()
-                .filter(saved -> writesOldValues && !basis.options().cannotReturn().test(saved))
+                .filter(saved ->
+                        writesOldValues && !basis.options().cannotReturn().test(saved))
                 .toList();
         unwanted.addAll(basis.options().unwanted());
         this.leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
@@ -313,14 +314,21 @@ public final class SharedDeviceDiff {
     }
 
     private Stream<Match> writtenBack() {
-        return Stream.concat(deletes.rests().stream().filter(rest -> !cleared.contains(rest.instance().path())), restored.stream());
+        return Stream.concat(
+                deletes.rests().stream()
+                        .filter(rest -> !cleared.contains(rest.instance().path())),
+                restored.stream());
     }
 
     /** The values of others that it writes back, so that they are read back too. Entries are left out, since they have no place in our order. */
     List<Node> ofOthers() {
         return Stream.concat(leafLists.shared().stream(), writtenBack())
                 .filter(one -> !one.instance().isEntry())
-                .map(one -> new Node(one.instance().path(), Overwritten.Kind.VALUE, JsonWriter.text(one.instance().schema(), one.node()), one.instance().path()))
+                .map(one -> new Node(
+                        one.instance().path(),
+                        Overwritten.Kind.VALUE,
+                        JsonWriter.text(one.instance().schema(), one.node()),
+                        one.instance().path()))
                 .toList();
     }
 
@@ -328,7 +336,9 @@ public final class SharedDeviceDiff {
     public BackendChange change(long term) {
         List<Update> first = new ArrayList<>();
         List<Update> last = new ArrayList<>();
-        for (Match theirs : writtenBack().filter(one -> !appended.contains(one.instance().path())).toList()) {
+        for (Match theirs : writtenBack()
+                .filter(one -> !appended.contains(one.instance().path()))
+                .toList()) {
             boolean isMoved = Stream.concat(moved.stream(), appended.stream())
                     .anyMatch(entry -> entry.contains(theirs.instance().path()));
             (isMoved ? last : first).add(Updates.of(theirs.instance(), theirs.node()));

@@ -92,8 +92,9 @@ public final class SharedLeafLists {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
         for (Path place : places) {
-            Stream<Path> ofPeople =
-                    keepsDrift ? Stream.empty() : basis.memory().paths(DeviceMemory.Kind.SHARED).stream().filter(list -> !isWrittenWhole(list));
+            Stream<Path> ofPeople = keepsDrift
+                    ? Stream.empty()
+                    : basis.memory().paths(DeviceMemory.Kind.SHARED).stream().filter(list -> !isWrittenWhole(list));
             List<Match> lists = Stream.concat(
                             claims.within(place)
                                     .filter(claim -> claim.node().value().isPresent())
@@ -113,7 +114,10 @@ public final class SharedLeafLists {
                 if (theirs.isPresent()) {
                     var all = new Match(list.instance(), merged(list, theirs.get()));
                     shared.add(all);
-                    edits.add(new Edit.Put(list.instance().path(), JsonWriter.text(list.instance().schema(), all.node()), null));
+                    edits.add(new Edit.Put(
+                            list.instance().path(),
+                            JsonWriter.text(list.instance().schema(), all.node()),
+                            null));
                 }
             }
         }

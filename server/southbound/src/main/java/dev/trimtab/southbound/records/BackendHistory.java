@@ -33,7 +33,9 @@ public interface BackendHistory {
     }
 
     default boolean undoesDifference(LoggedChange undo) {
-        return undoneBy(undo).filter(undone -> hasDiffered(undone.transaction())).isPresent();
+        return undoneBy(undo)
+                .filter(undone -> hasDiffered(undone.transaction()))
+                .isPresent();
     }
 
     /** Whether retention has deleted an undo between a revision and the changes that lead to a configuration. */

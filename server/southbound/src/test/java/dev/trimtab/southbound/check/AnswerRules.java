@@ -44,7 +44,9 @@ record AnswerRules(Round round, Promise promise) {
                     "1 the preview is wrong about a refusal",
                     told.message());
             require(
-                    !isRefused || !round.isUnread() || NEEDS_READ.matcher(told.message()).find(),
+                    !isRefused
+                            || !round.isUnread()
+                            || NEEDS_READ.matcher(told.message()).find(),
                     "4 a failed read blocks a change",
                     told.message());
         }
@@ -54,7 +56,9 @@ record AnswerRules(Round round, Promise promise) {
     private boolean hasEarlierHash() {
         List<Statement> named = round.told().from(Statement.Source.DIFFERENCE);
         return !named.isEmpty()
-                && named.stream().allMatch(one -> one.place().endsWith("/password") && round.had().agrees(round.has(), one.place()));
+                && named.stream()
+                        .allMatch(one ->
+                                one.place().endsWith("/password") && round.had().agrees(round.has(), one.place()));
     }
 
     private void judgeStatus(String status) {
@@ -63,15 +67,18 @@ record AnswerRules(Round round, Promise promise) {
         boolean isAsPromised = broken.isEmpty() && promise.misplacedIn(has).isEmpty();
         switch (status) {
             case "applied" -> require(isAsPromised, "5 applied, but the device differs", broken);
-            case "differs" -> require(round.isIgnored() || hasEarlierHash(), "5 differs, but the device has taken it", round.told());
+            case "differs" ->
+                require(round.isIgnored() || hasEarlierHash(), "5 differs, but the device has taken it", round.told());
             default -> {
                 // A value that the device has never shown may be one that it hides.
                 List<String> shown = broken.stream()
-                        .filter(node -> has.has(node) || (round.had().has(node) && round.wanted().has(node)))
+                        .filter(node -> has.has(node)
+                                || (round.had().has(node) && round.wanted().has(node)))
                         .toList();
                 require(shown.isEmpty(), "5 not-verified, but the device shows a difference", shown);
                 require(
-                        round.fault() != null || round.reports().anyMatch(one -> one.source() == Statement.Source.RESULT),
+                        round.fault() != null
+                                || round.reports().anyMatch(one -> one.source() == Statement.Source.RESULT),
                         "5 not-verified without a reason",
                         round.told().message());
             }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.check;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.target.ConnectionSettings;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The exhaustive check of delivery to a device. See docs/contributing/delivery-check.md. */
 class DeliveryCheckTest {
@@ -87,13 +87,15 @@ class DeliveryCheckTest {
     /** The server does not read a device after a refusal yet, so the exhaustive run leaves this step out. */
     @Test
     void refusalThatWasCarriedOutIsFound() {
-        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1")).contains("\n  3 an undo does not restore");
+        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1"))
+                .contains("\n  3 an undo does not restore");
     }
 
     @Test
     void undoBringsBackTheRulesThatAnIgnoredUpdateHasCost() {
         assertThat(story(Shape.ORDERED_LIST, "import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2"))
-                .containsSubsequence("status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
+                .containsSubsequence(
+                        "status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
                 .endsWith("state=State[sync=in-sync, message=]]\n");
     }
 
@@ -148,7 +150,8 @@ class DeliveryCheckTest {
     /** The two kinds of reads share the longest sequences, so that each shape has them with both, under different policies. */
     private static boolean hasTurn(Shape shape, Setting setting) {
         return Boolean.getBoolean("trimtab.check.both")
-                || setting.readsExactly() == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
+                || setting.readsExactly()
+                        == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
     }
 
     private static String story(Shape shape, String steps) {

@@ -20,7 +20,12 @@ import java.util.stream.Stream;
 /** Tries every sequence of steps at one shape up to a length, the shortest first. Equal states are merged. */
 final class Explorer {
     private static final int FINDINGS_MAX = 40;
-    private static final Set<Step.Kind> WRITE_FAULTS = Set.of(Step.Kind.REFUSAL, Step.Kind.LOST_ANSWER, Step.Kind.IGNORED_SET, Step.Kind.IGNORED_UPDATES, Step.Kind.FALSE_REFUSAL);
+    private static final Set<Step.Kind> WRITE_FAULTS = Set.of(
+            Step.Kind.REFUSAL,
+            Step.Kind.LOST_ANSWER,
+            Step.Kind.IGNORED_SET,
+            Step.Kind.IGNORED_UPDATES,
+            Step.Kind.FALSE_REFUSAL);
 
     private final Shape shape;
     private final Setting setting;
@@ -50,13 +55,15 @@ final class Explorer {
 
     Explorer(Shape shape, Setting setting) {
         this.shape = shape;
-        this.setting = !setting.plant().equals(Plant.NONE) ? setting : setting.with(new Plant() {
-            @Override
-            public BackendChange sent(BackendChange change) {
-                sets.add(change);
-                return change;
-            }
-        });
+        this.setting = !setting.plant().equals(Plant.NONE)
+                ? setting
+                : setting.with(new Plant() {
+                    @Override
+                    public BackendChange sent(BackendChange change) {
+                        sets.add(change);
+                        return change;
+                    }
+                });
         this.prunes = setting.plant().equals(Plant.NONE);
     }
 
@@ -129,7 +136,9 @@ final class Explorer {
         if (sets.isEmpty()) {
             return WRITE_FAULTS;
         }
-        return sets.stream().anyMatch(set -> !set.deletes().isEmpty() && set.updates().size() + set.replacements().size() > 0)
+        return sets.stream()
+                        .anyMatch(set -> !set.deletes().isEmpty()
+                                && set.updates().size() + set.replacements().size() > 0)
                 ? Set.of()
                 : Set.of(Step.Kind.IGNORED_UPDATES);
     }
@@ -138,7 +147,8 @@ final class Explorer {
     private boolean isIdle(List<Step> before, Step step) {
         return !before.isEmpty()
                 && before.getLast().kind().isFault()
-                && idleFaults.getOrDefault(with(before.subList(0, before.size() - 1), step), Set.of())
+                && idleFaults
+                        .getOrDefault(with(before.subList(0, before.size() - 1), step), Set.of())
                         .contains(before.getLast().kind());
     }
 
@@ -147,7 +157,9 @@ final class Explorer {
      * one that the device hides, and the rules for such a device are not checked here.
      */
     private static boolean mayFollow(World from, Step step) {
-        List<Step> ofServer = from.steps().stream().filter(one -> one.kind() != Step.Kind.COLLEAGUE).toList();
+        List<Step> ofServer = from.steps().stream()
+                .filter(one -> one.kind() != Step.Kind.COLLEAGUE)
+                .toList();
         int ignored = Iterables.indexOf(ofServer, one -> one.kind().isIgnoring());
         if (ignored < 0 || ignored == ofServer.size() - 1) {
             return true;
@@ -156,7 +168,9 @@ final class Explorer {
         return ignored == ofServer.size() - 2
                 && switch (last) {
                     case SERVICE -> step.kind() == Step.Kind.SERVICE;
-                    case CHANGE, VALUE -> step.equals(new Step(Step.Kind.UNDO, Integer.toString(from.scene().transactions())));
+                    case CHANGE, VALUE ->
+                        step.equals(new Step(
+                                Step.Kind.UNDO, Integer.toString(from.scene().transactions())));
                     default -> false;
                 };
     }
@@ -180,7 +194,8 @@ final class Explorer {
             List<Step> steps = with(from.steps(), step);
             String text = steps.stream().map(Step::toString).collect(Collectors.joining(", "));
             if (findings.size() < FINDINGS_MAX && !OpenFault.explains(shape, rule, text)) {
-                findings.putIfAbsent(rule + steps.stream().map(Step::kind).sorted().toList(), text);
+                findings.putIfAbsent(
+                        rule + steps.stream().map(Step::kind).sorted().toList(), text);
             }
             return Optional.empty();
         }

@@ -61,7 +61,6 @@ public final class Judge {
         this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
- 
     }
 
     Judge(Judge other) {
@@ -70,7 +69,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
- 
+
         this.fault = other.fault;
         this.isForced = other.isForced;
         this.isAllImported = other.isAllImported;
@@ -204,14 +203,17 @@ public final class Judge {
 
     /** Naming the other values does not allow to change them. Only a correction may, or the repair of a Set without an answer. */
     private void judgeValues(Round round) {
-        boolean isOnlyOfValues = transactions().stream().allMatch(one -> one.isImport() || ofValues.contains(one.number()))
-                && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
+        boolean isOnlyOfValues =
+                transactions().stream().allMatch(one -> one.isImport() || ofValues.contains(one.number()))
+                        && waiting.stream().anyMatch(one -> ofValues.contains(one.number()));
         boolean mayCorrect = round.corrects() && round.step().kind().compareTo(Step.Kind.IMPORT) > 0;
         require(
                 !isOnlyOfValues
                         || mayCorrect
                         || round.isIgnored()
-                        || round.undoneBy(waiting.getLast()).filter(Effect::isPartial).isPresent()
+                        || round.undoneBy(waiting.getLast())
+                                .filter(Effect::isPartial)
+                                .isPresent()
                         || round.had().differences(round.has()).stream().allMatch(round::changes),
                 "4 another value of the leaf-list changes",
                 round.has());
@@ -224,7 +226,8 @@ public final class Judge {
         }
         Request undo = waiting.getLast();
         if (!undo.isImport()
-                && (waiting.size() == 1 || (waiting.size() == 2 && waiting.getFirst().number() == undo.undone()))) {
+                && (waiting.size() == 1
+                        || (waiting.size() == 2 && waiting.getFirst().number() == undo.undone()))) {
             round.undoneBy(undo).ifPresent(undone -> new UndoRules(round, undone).judge());
         }
     }
@@ -238,70 +241,76 @@ public final class Judge {
         Set<String> written = had.differences(round.has());
         // A retry that overwrites a colleague's edit has another effect than its first try.
         waiting.forEach(one -> effects.computeIfPresent(
-                one.number(), (_, first) -> Collections.disjoint(first.after().differences(had), written) ? first : null));
+                one.number(),
+                (_, first) -> Collections.disjoint(first.after().differences(had), written) ? first : null));
         if (waiting.stream().anyMatch(one -> one.number() == Request.SERVICE)) {
             effects.remove(Request.SERVICE);
         }
         if (round.hasNewTransaction() && round.isFresh()) {
             Request only = waiting.getFirst();
             boolean hasArrived = isSent(round) || fault == Step.Kind.LOST_ANSWER;
-            if (hasArrived && !only.isImport() && only.undone() != Request.SERVICE
+            if (hasArrived
+                    && !only.isImport()
+                    && only.undone() != Request.SERVICE
                     && round.told().from(Statement.Source.AUDIT).isEmpty()) {
                 effects.put(only.number(), new Effect(had, round.has(), !round.isUnread(), round.isIgnored()));
             }
         }
     }
 
-        private void judgeAdvice(Round round) {
-Step step = round.step();
-Scene before = round.before();
-Scene after = round.after();
-Told told = round.told();
-Values had = round.had();
-Values has = round.has();
-            long lost = had.nodes().stream().filter(node -> !has.has(node)).count();
-            isForced = step.kind() == Step.Kind.FORCE
-                    || (isForced
-                            && step.kind() != Step.Kind.CORRECT
-                            && before.state().sync().matches("refused|pending"));
-            require(
-                    isForced
-                            || round.isIgnored()
-                            || waiting.stream().anyMatch(one -> !one.isImport() && !one.before().equals(one.after()))
-                            || lost <= 3
-                            || 2 * lost <= had.nodes().size(),
-                    "6 a correction deletes most of the device",
-                    has.toString());
-            String advice = before.state().message();
-            boolean isAdvised = switch (step.kind()) {
-                case CORRECT, FORCE -> advice.contains("--correct");
-                case ADOPT ->
-                    advice.contains("--adopt")
-                            && told.preview().isEmpty()
-                            && !before.state().sync().equals("refused");
-                case UNDO ->
-                    advice.contains("ndo")
-                            && transactions().size() == 2
-                            && transactions().getLast().undone() == transactions().getFirst().number();
-                case IMPORT -> advice.contains("trimtab import");
-                case TIMER -> advice.matches(RETRIED);
-                default -> false;
-            };
-            if (!isAdvised || fault != null) {
-                return;
-            }
-            boolean hasMoreAdvice =
-                    told.status().equals(Told.DENIED) && told.message().contains("--");
-            String sync = after.state().sync();
-            boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
-                    ? !sync.equals("refused") || !after.state().message().equals(advice)
-                    : sync.equals("in-sync") || sync.equals("pending");
-            // No adoption takes a hash, and the next one says so.
-            boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
-                    && round.wanted().differences(has).stream().allMatch(node -> node.endsWith("/password"));
-            require(
-                    isOver || hasMoreAdvice || lacksOnlyPasswords,
-                    "6 the advice does not help",
-                    advice + " -> " + after.state());
+    private void judgeAdvice(Round round) {
+        Step step = round.step();
+        Scene before = round.before();
+        Scene after = round.after();
+        Told told = round.told();
+        Values had = round.had();
+        Values has = round.has();
+        long lost = had.nodes().stream().filter(node -> !has.has(node)).count();
+        isForced = step.kind() == Step.Kind.FORCE
+                || (isForced
+                        && step.kind() != Step.Kind.CORRECT
+                        && before.state().sync().matches("refused|pending"));
+        require(
+                isForced
+                        || round.isIgnored()
+                        || waiting.stream()
+                                .anyMatch(
+                                        one -> !one.isImport() && !one.before().equals(one.after()))
+                        || lost <= 3
+                        || 2 * lost <= had.nodes().size(),
+                "6 a correction deletes most of the device",
+                has.toString());
+        String advice = before.state().message();
+        boolean isAdvised = switch (step.kind()) {
+            case CORRECT, FORCE -> advice.contains("--correct");
+            case ADOPT ->
+                advice.contains("--adopt")
+                        && told.preview().isEmpty()
+                        && !before.state().sync().equals("refused");
+            case UNDO ->
+                advice.contains("ndo")
+                        && transactions().size() == 2
+                        && transactions().getLast().undone()
+                                == transactions().getFirst().number();
+            case IMPORT -> advice.contains("trimtab import");
+            case TIMER -> advice.matches(RETRIED);
+            default -> false;
+        };
+        if (!isAdvised || fault != null) {
+            return;
         }
+        boolean hasMoreAdvice =
+                told.status().equals(Told.DENIED) && told.message().contains("--");
+        String sync = after.state().sync();
+        boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
+                ? !sync.equals("refused") || !after.state().message().equals(advice)
+                : sync.equals("in-sync") || sync.equals("pending");
+        // No adoption takes a hash, and the next one says so.
+        boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
+                && round.wanted().differences(has).stream().allMatch(node -> node.endsWith("/password"));
+        require(
+                isOver || hasMoreAdvice || lacksOnlyPasswords,
+                "6 the advice does not help",
+                advice + " -> " + after.state());
+    }
 }

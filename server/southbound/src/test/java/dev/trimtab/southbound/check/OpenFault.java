@@ -29,6 +29,8 @@ enum OpenFault {
 
     static boolean explains(Shape shape, String rule, String steps) {
         return Stream.of(values())
-                .anyMatch(one -> one.shape == shape && one.rule.equals(rule) && one.steps.matcher(steps).find());
+                .anyMatch(one -> one.shape == shape
+                        && one.rule.equals(rule)
+                        && one.steps.matcher(steps).find());
     }
 }

@@ -42,17 +42,40 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                 new PlantedFault("a dropped write", Shape.LEAF, MISSING, hidden((before, _) -> before)),
                 new PlantedFault("another value", Shape.LEAF, UNSHOWN, at("motd=u", "motd=z")),
                 new PlantedFault("a leaf that is lost instead of written", Shape.LEAF, UNSHOWN, at("motd=u", "-motd")),
-                new PlantedFault("a dropped delete", Shape.LEAF, MISSING, hidden((before, after) -> after.has(MOTD) ? after : before)),
+                new PlantedFault(
+                        "a dropped delete",
+                        Shape.LEAF,
+                        MISSING,
+                        hidden((before, after) -> after.has(MOTD) ? after : before)),
                 new PlantedFault("a write elsewhere", Shape.LEAF, UNSHOWN, at("motd=u", "ttl=1")),
                 new PlantedFault("a deleted sibling", Shape.LIST, UNSHOWN, at("port[a]/text=u", "-port[a]/mtu")),
-                new PlantedFault("a deleted neighbour of a new entry", Shape.LIST, UNSHOWN, at("port[b]/text=u", "-port[a]")),
-                new PlantedFault("a deleted container around a value", Shape.PRESENCE, UNSHOWN, at("ntp/server=u", "-ntp")),
-                new PlantedFault("a service that empties a leaf-list", Shape.LEAF_LIST, UNSHOWN, at("search[.=s]", "-search[.=a]")),
-                new PlantedFault("another secret", Shape.READABLE_SECRET, UNSHOWN, at("access/token=u", "access/token=z")),
+                new PlantedFault(
+                        "a deleted neighbour of a new entry", Shape.LIST, UNSHOWN, at("port[b]/text=u", "-port[a]")),
+                new PlantedFault(
+                        "a deleted container around a value", Shape.PRESENCE, UNSHOWN, at("ntp/server=u", "-ntp")),
+                new PlantedFault(
+                        "a service that empties a leaf-list",
+                        Shape.LEAF_LIST,
+                        UNSHOWN,
+                        at("search[.=s]", "-search[.=a]")),
+                new PlantedFault(
+                        "another secret", Shape.READABLE_SECRET, UNSHOWN, at("access/token=u", "access/token=z")),
                 new PlantedFault("a reordered list", Shape.ORDERED_LIST, ORDER, at("rule[a]/action=drop", "^rule[b]")),
-                new PlantedFault("a dropped move", Shape.ORDERED_LIST, ORDER, hidden((before, after) -> isMove(before, after) ? before : after)),
-                new PlantedFault("a move that deletes all rules", Shape.ORDERED_LIST, UNSHOWN, hidden((before, after) -> isMove(before, after) ? after.edited("-rule") : after)),
-                new PlantedFault("a move that deletes a colleague's rule", Shape.ORDERED_LIST, UNSHOWN, hidden((before, after) -> isMove(before, after) ? after.edited("-rule[c]") : after)));
+                new PlantedFault(
+                        "a dropped move",
+                        Shape.ORDERED_LIST,
+                        ORDER,
+                        hidden((before, after) -> isMove(before, after) ? before : after)),
+                new PlantedFault(
+                        "a move that deletes all rules",
+                        Shape.ORDERED_LIST,
+                        UNSHOWN,
+                        hidden((before, after) -> isMove(before, after) ? after.edited("-rule") : after)),
+                new PlantedFault(
+                        "a move that deletes a colleague's rule",
+                        Shape.ORDERED_LIST,
+                        UNSHOWN,
+                        hidden((before, after) -> isMove(before, after) ? after.edited("-rule[c]") : after)));
     }
 
     private static boolean isMove(Values before, Values after) {
@@ -62,35 +85,110 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
     private static List<PlantedFault> ofStatements() {
         var other = new Content(Kind.VALUE, Values.of("motd=z"));
         return List.of(
-                new PlantedFault("a preview of another new value", Shape.LEAF, UNSHOWN, statements(Source.WARNING, one -> Stream.of(new Statement(one.source(), one.place(), one.before(), other)))),
-                new PlantedFault("a preview of another old value", Shape.LEAF, "1 a statement is wrong about the device", statements(Source.WARNING, one -> Stream.of(new Statement(one.source(), one.place(), other, one.after())))),
-                new PlantedFault("a preview that leaves out an overwritten value", Shape.LEAF, UNNAMED, statements(Source.WARNING, _ -> Stream.empty())),
-                new PlantedFault("a preview that leaves out a returning value", Shape.LEAF, UNSHOWN, statements(Source.PREVIEW, _ -> Stream.empty())),
-                new PlantedFault("a correction's plan of another value", Shape.LEAF, MISSING, statements(Source.PLAN, one -> Stream.of(one, new Statement(one.source(), "/box/owner", new Content(Kind.UNSAID, Values.NONE), new Content(Kind.NOTHING, Values.NONE))))),
-                new PlantedFault("a correction that is not logged", Shape.LEAF, Policy.CORRECT, UNSHOWN, statements(Source.AUDIT, _ -> Stream.empty())),
-                new PlantedFault("a result that leaves out what a retry overwrites", Shape.LEAF, UNNAMED, statements(Source.RESULT, _ -> Stream.empty())));
+                new PlantedFault(
+                        "a preview of another new value",
+                        Shape.LEAF,
+                        UNSHOWN,
+                        statements(
+                                Source.WARNING,
+                                one -> Stream.of(new Statement(one.source(), one.place(), one.before(), other)))),
+                new PlantedFault(
+                        "a preview of another old value",
+                        Shape.LEAF,
+                        "1 a statement is wrong about the device",
+                        statements(
+                                Source.WARNING,
+                                one -> Stream.of(new Statement(one.source(), one.place(), other, one.after())))),
+                new PlantedFault(
+                        "a preview that leaves out an overwritten value",
+                        Shape.LEAF,
+                        UNNAMED,
+                        statements(Source.WARNING, _ -> Stream.empty())),
+                new PlantedFault(
+                        "a preview that leaves out a returning value",
+                        Shape.LEAF,
+                        UNSHOWN,
+                        statements(Source.PREVIEW, _ -> Stream.empty())),
+                new PlantedFault(
+                        "a correction's plan of another value",
+                        Shape.LEAF,
+                        MISSING,
+                        statements(
+                                Source.PLAN,
+                                one -> Stream.of(
+                                        one,
+                                        new Statement(
+                                                one.source(),
+                                                "/box/owner",
+                                                new Content(Kind.UNSAID, Values.NONE),
+                                                new Content(Kind.NOTHING, Values.NONE))))),
+                new PlantedFault(
+                        "a correction that is not logged",
+                        Shape.LEAF,
+                        Policy.CORRECT,
+                        UNSHOWN,
+                        statements(Source.AUDIT, _ -> Stream.empty())),
+                new PlantedFault(
+                        "a result that leaves out what a retry overwrites",
+                        Shape.LEAF,
+                        UNNAMED,
+                        statements(Source.RESULT, _ -> Stream.empty())));
     }
 
     private static List<PlantedFault> ofVerdicts() {
         return List.of(
                 new PlantedFault("applied for a change that waits", Shape.LEAF, MISSING, status("pending", "applied")),
                 new PlantedFault("applied for a refused change", Shape.LEAF, MISSING, status("refused", "applied")),
-                new PlantedFault("applied for an ignored Set", Shape.LEAF, "5 applied, but", status("differs", "applied")),
-                new PlantedFault("applied for a value that is not shown", Shape.LIST, "5 applied, but", status("not-verified", "applied")),
-                new PlantedFault("not-verified for a difference", Shape.LEAF, "5 not-verified, but", status("differs", "not-verified")),
-                new PlantedFault("not-verified without a reason", Shape.LEAF, "5 not-verified without", status("applied", "not-verified")),
+                new PlantedFault(
+                        "applied for an ignored Set", Shape.LEAF, "5 applied, but", status("differs", "applied")),
+                new PlantedFault(
+                        "applied for a value that is not shown",
+                        Shape.LIST,
+                        "5 applied, but",
+                        status("not-verified", "applied")),
+                new PlantedFault(
+                        "not-verified for a difference",
+                        Shape.LEAF,
+                        "5 not-verified, but",
+                        status("differs", "not-verified")),
+                new PlantedFault(
+                        "not-verified without a reason",
+                        Shape.LEAF,
+                        "5 not-verified without",
+                        status("applied", "not-verified")),
                 new PlantedFault("a false differs", Shape.LEAF, "5 differs, but", status("applied", "differs")),
                 new PlantedFault("differs for a write that was never sent", Shape.LEAF, MISSING, Plants.unsent()),
-                new PlantedFault("refused for a change that was taken", Shape.LEAF, "1 a refused step has written", status("applied", "refused")),
-                new PlantedFault("a false in-sync", Shape.LEAF, "5 in-sync, but", state("drifted", new Told.State("in-sync", ""))),
-                new PlantedFault("another device that is not held", Shape.LEAF, "7 a device is taken", state("held", new Told.State("pending", ""))),
-                new PlantedFault("a refusal without advice", Shape.LEAF, "6 a refusal without advice", state("refused", new Told.State("refused", "no"))));
+                new PlantedFault(
+                        "refused for a change that was taken",
+                        Shape.LEAF,
+                        "1 a refused step has written",
+                        status("applied", "refused")),
+                new PlantedFault(
+                        "a false in-sync",
+                        Shape.LEAF,
+                        "5 in-sync, but",
+                        state("drifted", new Told.State("in-sync", ""))),
+                new PlantedFault(
+                        "another device that is not held",
+                        Shape.LEAF,
+                        "7 a device is taken",
+                        state("held", new Told.State("pending", ""))),
+                new PlantedFault(
+                        "a refusal without advice",
+                        Shape.LEAF,
+                        "6 a refusal without advice",
+                        state("refused", new Told.State("refused", "no"))));
     }
 
     private static List<PlantedFault> ofRecords() {
         return List.of(
                 new PlantedFault("lost saved values", Shape.LEAF, UNRESTORED, saved(_ -> Optional.empty())),
-                new PlantedFault("another saved value", Shape.LEAF, UNRESTORED, saved(node -> Optional.of(new Overwritten.Node(node.path(), node.kind(), "\"z\"", node.cause())))),
+                new PlantedFault(
+                        "another saved value",
+                        Shape.LEAF,
+                        UNRESTORED,
+                        saved(node ->
+                                Optional.of(new Overwritten.Node(node.path(), node.kind(), "\"z\"", node.cause())))),
                 new PlantedFault("lost values from before a service", Shape.LEAF, UNRESTORED, Plants.withoutRecords()));
     }
 

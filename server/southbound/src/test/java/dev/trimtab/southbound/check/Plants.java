@@ -40,7 +40,9 @@ final class Plants {
     /** As {@link #hidden}: a Set that brings some values also makes some edits. */
     static Plant at(String values, String edits) {
         return hidden((before, after) ->
-                after.edited(values).equals(after) && !before.edited(values).equals(before) ? after.edited(edits) : after);
+                after.edited(values).equals(after) && !before.edited(values).equals(before)
+                        ? after.edited(edits)
+                        : after);
     }
 
     /** Nothing reaches the device, and the server reports what it then reads. */
@@ -103,12 +105,15 @@ final class Plants {
         };
     }
 
-    private record AlteredHistory(BackendHistory real, Function<Overwritten.Node, Optional<Overwritten.Node>> replacement)
+    private record AlteredHistory(
+            BackendHistory real, Function<Overwritten.Node, Optional<Overwritten.Node>> replacement)
             implements BackendHistory {
         @Override
         public Optional<List<Overwritten.Node>> overwritten(Revision revision) {
             return real.overwritten(revision)
-                    .map(nodes -> nodes.stream().flatMap(node -> replacement.apply(node).stream()).toList());
+                    .map(nodes -> nodes.stream()
+                            .flatMap(node -> replacement.apply(node).stream())
+                            .toList());
         }
 
         @Override

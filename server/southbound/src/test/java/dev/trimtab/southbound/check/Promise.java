@@ -33,7 +33,9 @@ final class Promise {
         List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
         statements.forEach(one -> nodes.addAll(one.after().values().nodes()));
         nodes.forEach(this::addDifference);
-        statements.stream().filter(one -> one.source() != Statement.Source.RESULT).forEach(this::add);
+        statements.stream()
+                .filter(one -> one.source() != Statement.Source.RESULT)
+                .forEach(this::add);
         // A result cannot take back what the preview of its own step has promised.
         if (!round.isFresh() || !round.hasNewTransaction()) {
             round.told().from(Statement.Source.RESULT).forEach(this::add);
@@ -79,8 +81,11 @@ final class Promise {
 
     /** Whether a statement gives a node its only value. A preview of this step has planned all that waits. */
     private boolean isBinding(Statement statement, String node) {
-        // A difference has the configured values of a leaf-list. A correction leaves those of others where the list is shared.
-        boolean mayStay = node.contains("[.=") && !round.wanted().has(node) && !round.setting().isExclusive();
+        // A difference has the configured values of a leaf-list. A correction leaves those of others where the list is
+        // shared.
+        boolean mayStay = node.contains("[.=")
+                && !round.wanted().has(node)
+                && !round.setting().isExclusive();
         return switch (statement.source()) {
             case PREVIEW, WARNING -> round.isFresh() || round.isNewest(statement);
             case PLAN -> round.isFresh() && !mayStay;
@@ -110,7 +115,8 @@ final class Promise {
                     }
                 }
                 case UNSAID -> {
-                    if (statement.source() == Statement.Source.RESULT && round.wanted().has(node)) {
+                    if (statement.source() == Statement.Source.RESULT
+                            && round.wanted().has(node)) {
                         put(node, round.wanted().get(node), false); // it is named as overwritten
                     }
                 }
@@ -152,15 +158,19 @@ final class Promise {
     /** The preview of an instance's deletion does not list what stays: the device's earlier values, and entries that others use. */
     private boolean outlastsService(String node, Request deletion) {
         String entry = Values.isMandatory(node) ? Values.entryAround(node).orElseThrow() : node;
-        return round.undoneBy(deletion).map(undone -> undone.before().agrees(had, entry)).orElse(true)
+        return round.undoneBy(deletion)
+                        .map(undone -> undone.before().agrees(had, entry))
+                        .orElse(true)
                 || (Values.isEntry(entry)
                         && (round.isUnread()
                                 || had.nodes().stream()
-                                        .anyMatch(inner -> Values.isWithin(inner, entry) && !deletion.before().has(inner))));
+                                        .anyMatch(inner -> Values.isWithin(inner, entry)
+                                                && !deletion.before().has(inner))));
     }
 
     private boolean isChangedIn(String entry) {
-        return round.wanted().has(entry) && nodes.stream().anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
+        return round.wanted().has(entry)
+                && nodes.stream().anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
     }
 
     private boolean isListChanged(String member) {
@@ -174,9 +184,7 @@ final class Promise {
         for (String node : has.nodes()) {
             if (values.containsKey(node) && allows(node, has.get(node))) {
                 Values.entryAround(node).ifPresent(entry -> put(entry, "", true));
-                nodes.stream()
-                        .filter(other -> Values.areRivals(node, other))
-                        .forEach(other -> put(other, null, true));
+                nodes.stream().filter(other -> Values.areRivals(node, other)).forEach(other -> put(other, null, true));
             }
         }
     }
@@ -221,7 +229,9 @@ final class Promise {
                         && (!one.before().hasOrderOf(one.after())
                                 || !one.before().rules().containsAll(one.after().rules())));
         if (!wanted.has(rule) || !wanted.has(other)) { // the configuration gives a colleague's rule no place
-            return !had.precedes(other, rule) || isReordered || round.corrects()
+            return !had.precedes(other, rule)
+                    || isReordered
+                    || round.corrects()
                     || round.statements().stream().anyMatch(one -> one.after().kind() == Kind.ORDER);
         }
         if (!had.has(rule) || !had.has(other)) {

@@ -11,7 +11,13 @@ import java.util.List;
  * @param statements of its preview or plan
  */
 record Request(
-        int number, int undone, boolean isImport, Values before, Values after, Sight sight, List<Statement> statements) {
+        int number,
+        int undone,
+        boolean isImport,
+        Values before,
+        Values after,
+        Sight sight,
+        List<Statement> statements) {
     static final int SERVICE = -1;
 
     /** What the preview could see of the device. */

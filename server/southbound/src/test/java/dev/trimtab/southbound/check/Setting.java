@@ -32,6 +32,8 @@ public record Setting(ConnectionSettings.Drift.Policy policy, boolean isExclusiv
 
     @Override
     public String toString() {
-        return policy.name().toLowerCase(Locale.ROOT) + (isExclusive ? ", exclusive" : "") + (readsExactly ? "" : ", gnmi");
+        return policy.name().toLowerCase(Locale.ROOT)
+                + (isExclusive ? ", exclusive" : "")
+                + (readsExactly ? "" : ", gnmi");
     }
 }

@@ -189,11 +189,12 @@ final class SimulatedServer implements BackendHistory {
     }
 
     String historyKey() {
-        return differed + log.stream()
-                .map(one -> one.key()
-                        + one.change().lineage().text()
-                        + saved.get(one.snapshot().revision()))
-                .collect(Collectors.joining());
+        return differed
+                + log.stream()
+                        .map(one -> one.key()
+                                + one.change().lineage().text()
+                                + saved.get(one.snapshot().revision()))
+                        .collect(Collectors.joining());
     }
 
     /** Empty if the step is not possible, or the kernel refuses it. */
@@ -387,10 +388,11 @@ final class SimulatedServer implements BackendHistory {
         }
         CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld, null), Instant.EPOCH, null);
         if (plan.deletesMost() != (kind == Step.Kind.FORCE)) {
-            return Optional.of(Told.denied(plan.checked().reason()))
-                    .filter(_ -> plan.deletesMost());
+            return Optional.of(Told.denied(plan.checked().reason())).filter(_ -> plan.deletesMost());
         }
-        plan.checked().drift().ifPresent(found -> statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
+        plan.checked()
+                .drift()
+                .ifPresent(found -> statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
         isHeld = false;
         correction = kind;
         isRequestLast = true;
@@ -599,7 +601,8 @@ final class SimulatedServer implements BackendHistory {
                 unanswered.stream()
                         .map(one -> new LateSets.Request(one, List.copyOf(lateDeletes)))
                         .toList());
-        return new DeliveryState(ID, policy, held, setting.plant().recalled(this), records, Configurations::claims, _ -> false);
+        return new DeliveryState(
+                ID, policy, held, setting.plant().recalled(this), records, Configurations::claims, _ -> false);
     }
 
     @Override

@@ -260,9 +260,7 @@ public final class Values {
 
     /** The entries of the ordered list, in their order. */
     List<String> rules() {
-        return nodes.keySet().stream()
-                .filter(Values::isRule)
-                .toList();
+        return nodes.keySet().stream().filter(Values::isRule).toList();
     }
 
     /** The nodes that only one has, or whose texts differ. */

@@ -55,8 +55,10 @@ record WriteRules(Round round, Promise promise) {
         if (Values.isEntry(node) && has.has(node) && wanted.has(node) && !(mayBePart && !Values.isRule(node))) {
             wanted.nodes().stream()
                     .filter(inner -> Values.isWithin(inner, node))
-                    .forEach(inner ->
-                            require(has.has(inner) || isSaid(inner, Kind.NOTHING) || isSaid(inner, Kind.VALUE), "2 a part of an entry is created", inner));
+                    .forEach(inner -> require(
+                            has.has(inner) || isSaid(inner, Kind.NOTHING) || isSaid(inner, Kind.VALUE),
+                            "2 a part of an entry is created",
+                            inner));
         }
         String rule = Values.entryAround(node).filter(Values::isRule).orElse("");
         require(
@@ -77,10 +79,11 @@ record WriteRules(Round round, Promise promise) {
     /** A read that fails cannot name anything. Only a change that had to wait may leave it to its result, and one without an answer has none. */
     private void judgeNaming(String node) {
         Values had = round.had();
-        boolean isUntold = round.isUnread()
-                || (round.fault() == Step.Kind.LOST_ANSWER && (!round.isFresh() || round.corrects()));
+        boolean isUntold =
+                round.isUnread() || (round.fault() == Step.Kind.LOST_ANSWER && (!round.isFresh() || round.corrects()));
         boolean isOurs = round.waiting().stream()
-                .anyMatch(one -> one.number() != 0 && (had.agrees(one.before(), node) || had.agrees(one.after(), node)));
+                .anyMatch(
+                        one -> one.number() != 0 && (had.agrees(one.before(), node) || had.agrees(one.after(), node)));
         require(
                 !had.has(node)
                         || Values.isEntry(node)
