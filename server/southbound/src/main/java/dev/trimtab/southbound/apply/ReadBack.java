@@ -340,8 +340,7 @@ public final class ReadBack {
         return Stream.concat(overwritten, plan.corrected().stream())
                 .filter(edit -> edit instanceof Edit.Delete
                         && Nodes.at(plan.to(), edit.path()).isEmpty()
-                        && !Nodes.isWithin(
-                                edit.path(), Sets.union(named, plan.leftBehind().keySet())))
+                        && !Nodes.isWithin(edit.path(), named))
                 .filter(edit -> PathResolver.expand(model, edit.path(), present.root()).stream()
                         .anyMatch(shown -> {
                             SchemaNode schema = shown.instance().schema();

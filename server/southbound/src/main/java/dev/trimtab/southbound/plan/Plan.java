@@ -78,7 +78,9 @@ public record Plan(
         if (!isGone) {
             return writes(value.path());
         }
-        return deletes(value.path()) || !Nodes.at(to(), value.cause()).isEmpty();
+        return deletes(value.path())
+                || (!Nodes.isWithin(value.path(), value.cause())
+                        && !Nodes.at(to(), value.cause()).isEmpty());
     }
 
     /** Whether it deletes at a node, or writes another case of its choice. */

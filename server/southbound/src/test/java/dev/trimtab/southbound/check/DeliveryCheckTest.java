@@ -71,6 +71,15 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | import, colleague motd=c, ignored_set, change -motd
             LEAF            | REPORT | true  | import, undo 1, ignored_set, force
             CHOICE          | REPORT | false | ignored_set, change clock/city=u
+            LIST            | CORRECT | true | import, colleague port[b]/mtu=1400, change port[b]/text=u, undo 2
+            PRESENCE        | CORRECT | false | change ntp/server=u, colleague ntp/server=c, ignored_set, change -ntp
+            LEAF            | ADOPT | false | change motd=u, colleague -motd, adopt, undo 2
+            DEFAULT         | ADOPT | false | change port[a]/mtu=9000, colleague -port[a], failed_read, change port[a]/mtu=1500
+            LEAF_LIST       | ADOPT | false | service search[.=s], import, colleague search[.=c], undo 2
+            LEAF_LIST       | ADOPT | false | prior_import, colleague -search[.=a], adopt, undo 2
+            LIST            | ADOPT | false | import, colleague port[b]/mtu=1400, undo 1, undo 2
+            ORDERED_LIST    | ADOPT | false | import, colleague rule[c]/action=log ^rule[c], undo 1, undo 2
+            ORDERED_LIST    | ADOPT | false | prior_import, undo 1, ignored_set, undo 2
             CHOICE          | CORRECT | false | lost_answer, change clock/city=u, colleague clock/utc/offset=c, undo 1
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
@@ -81,7 +90,9 @@ class DeliveryCheckTest {
     @ParameterizedTest
     @EnumSource
     void openFaultIsStillFound(OpenFault fault) {
-        assertThat(story(fault.shape, fault.example)).contains("\n  " + fault.rule);
+        var explorer = new Explorer(fault.shape, new Setting(fault.policies.getFirst(), false));
+
+        assertThat(explorer.story(fault.example)).contains("\n  " + fault.rule);
     }
 
     /** The server does not read a device after a refusal yet, so the exhaustive run leaves this step out. */

@@ -193,7 +193,7 @@ final class Explorer {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
             List<Step> steps = with(from.steps(), step);
             String text = steps.stream().map(Step::toString).collect(Collectors.joining(", "));
-            if (findings.size() < FINDINGS_MAX && !OpenFault.explains(shape, rule, text)) {
+            if (findings.size() < FINDINGS_MAX && !OpenFault.explains(shape, setting.policy(), rule, text)) {
                 findings.putIfAbsent(
                         rule + steps.stream().map(Step::kind).sorted().toList(), text);
             }

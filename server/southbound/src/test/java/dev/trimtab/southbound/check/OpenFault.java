@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.check;
 
+import com.google.common.collect.ImmutableList;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -13,23 +15,43 @@ enum OpenFault {
             Shape.CHOICE,
             "3 an undo does not restore",
             "colleague -clock, .*undo \\d, .*undo \\d$",
-            "change clock/city=u, colleague -clock, undo 1, undo 2");
+            "change clock/city=u, colleague -clock, undo 1, undo 2",
+            Policy.values()),
+
+    /** The preview of an import's undo says that a list is overwritten. An ordered one is not sent, and keeps its order. */
+    IMPORTED_ORDER_STAYS(
+            Shape.ORDERED_LIST,
+            "1 an order that no preview showed",
+            "(adopt|import|timer), .*undo \\d$",
+            "import, colleague ^rule[b], import, undo 2",
+            Policy.ADOPT),
+
+    /** The preview of an undo says that a list gets its earlier order. Without a read, no entry is moved. */
+    UNREAD_ORDER_STAYS(
+            Shape.ORDERED_LIST,
+            "1 an order that no preview showed",
+            "colleague \\^rule.*failed_read, undo \\d$",
+            "change rule[a]/action=drop, colleague ^rule[b], failed_read, undo 1",
+            Policy.values());
 
     final Shape shape;
     final String rule;
     final String example;
+    final ImmutableList<Policy> policies;
     private final Pattern steps;
 
-    OpenFault(Shape shape, String rule, String steps, String example) {
+    OpenFault(Shape shape, String rule, String steps, String example, Policy... policies) {
         this.shape = shape;
         this.rule = rule;
         this.steps = Pattern.compile(steps);
         this.example = example;
+        this.policies = ImmutableList.copyOf(policies);
     }
 
-    static boolean explains(Shape shape, String rule, String steps) {
+    static boolean explains(Shape shape, Policy policy, String rule, String steps) {
         return Stream.of(values())
                 .anyMatch(one -> one.shape == shape
+                        && one.policies.contains(policy)
                         && one.rule.equals(rule)
                         && one.steps.matcher(steps).find());
     }

@@ -102,7 +102,13 @@ final class Promise {
             }
             boolean isBinding = isBinding(statement, node);
             switch (after.kind()) {
-                case VALUE, NOTHING -> put(node, after.values().get(node), isBinding);
+                case VALUE, NOTHING -> {
+                    if (!statement.leavesAlone(node)) {
+                        put(node, after.values().get(node), isBinding);
+                    } else if (node.contains("[.=")) {
+                        put(node, null, false); // a leaf-list is written as a whole, unless it is shared
+                    }
+                }
                 case UNCHANGED -> put(node, had.get(node), isBinding);
                 case ENTRY -> {
                     if (node.equals(statement.place())) {
@@ -170,7 +176,8 @@ final class Promise {
 
     private boolean isChangedIn(String entry) {
         return round.wanted().has(entry)
-                && nodes.stream().anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
+                && round.after().configuration().nodes().stream()
+                        .anyMatch(inner -> Values.isWithin(inner, entry) && round.changes(inner));
     }
 
     private boolean isListChanged(String member) {

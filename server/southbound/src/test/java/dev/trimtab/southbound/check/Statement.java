@@ -129,6 +129,14 @@ public record Statement(Source source, String place, Content before, Content aft
                         : before.hasValues() && (before.values().agrees(device, node) || leavesOut(node)));
     }
 
+    /** "Where the device differs, it is overwritten" is about the values that it lists, and not about others beside them. */
+    boolean leavesAlone(String node) {
+        return before.kind() == Kind.OTHER
+                && after.kind() == Kind.VALUE
+                && !node.equals(place)
+                && !after.values().has(node);
+    }
+
     /** The password in an entry is never shown. */
     boolean leavesOut(String node) {
         return node.equals(place + "/password") && before.values().has(place);

@@ -35,6 +35,9 @@ record WriteRules(Round round, Promise promise) {
             if (statement.isOfPreview() && !round.isFresh()) {
                 continue; // it may describe the device as the waiting changes leave it
             }
+            if (statement.source() == Statement.Source.AUDIT && round.isIgnored()) {
+                continue; // the drift check may have followed a Set of the same step
+            }
             Statement.Content before = statement.before();
             require(
                     before.kind() == Kind.ORDER
