@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.check;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.target.ConnectionSettings;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The exhaustive check of delivery to a device. See docs/contributing/delivery-check.md. */
 class DeliveryCheckTest {
@@ -71,6 +71,15 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | import, colleague motd=c, ignored_set, change -motd
             LEAF            | REPORT | true  | import, undo 1, ignored_set, force
             CHOICE          | REPORT | false | ignored_set, change clock/city=u
+            LIST            | CORRECT | true | import, colleague port[b]/mtu=1400, change port[b]/text=u, undo 2
+            PRESENCE        | CORRECT | false | change ntp/server=u, colleague ntp/server=c, ignored_set, change -ntp
+            LEAF            | ADOPT | false | change motd=u, colleague -motd, adopt, undo 2
+            DEFAULT         | ADOPT | false | change port[a]/mtu=9000, colleague -port[a], failed_read, change port[a]/mtu=1500
+            LEAF_LIST       | ADOPT | false | service search[.=s], import, colleague search[.=c], undo 2
+            LEAF_LIST       | ADOPT | false | prior_import, colleague -search[.=a], adopt, undo 2
+            LIST            | ADOPT | false | import, colleague port[b]/mtu=1400, undo 1, undo 2
+            ORDERED_LIST    | ADOPT | false | import, colleague rule[c]/action=log ^rule[c], undo 1, undo 2
+            ORDERED_LIST    | ADOPT | false | prior_import, undo 1, ignored_set, undo 2
             CHOICE          | CORRECT | false | lost_answer, change clock/city=u, colleague clock/utc/offset=c, undo 1
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
@@ -81,19 +90,23 @@ class DeliveryCheckTest {
     @ParameterizedTest
     @EnumSource
     void openFaultIsStillFound(OpenFault fault) {
-        assertThat(story(fault.shape, fault.example)).contains("\n  " + fault.rule);
+        var explorer = new Explorer(fault.shape, new Setting(fault.policies.getFirst(), false));
+
+        assertThat(explorer.story(fault.example)).contains("\n  " + fault.rule);
     }
 
     /** The server does not read a device after a refusal yet, so the exhaustive run leaves this step out. */
     @Test
     void refusalThatWasCarriedOutIsFound() {
-        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1")).contains("\n  3 an undo does not restore");
+        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1"))
+                .contains("\n  3 an undo does not restore");
     }
 
     @Test
     void undoBringsBackTheRulesThatAnIgnoredUpdateHasCost() {
         assertThat(story(Shape.ORDERED_LIST, "import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2"))
-                .containsSubsequence("status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
+                .containsSubsequence(
+                        "status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
                 .endsWith("state=State[sync=in-sync, message=]]\n");
     }
 
@@ -148,7 +161,8 @@ class DeliveryCheckTest {
     /** The two kinds of reads share the longest sequences, so that each shape has them with both, under different policies. */
     private static boolean hasTurn(Shape shape, Setting setting) {
         return Boolean.getBoolean("trimtab.check.both")
-                || setting.readsExactly() == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
+                || setting.readsExactly()
+                        == ((shape.ordinal() + setting.policy().ordinal()) % 2 == 0);
     }
 
     private static String story(Shape shape, String steps) {
