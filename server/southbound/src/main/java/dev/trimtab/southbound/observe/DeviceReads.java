@@ -191,7 +191,7 @@ public final class DeviceReads {
             paths = readable(
                     model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
         }
-        return decode(model, paths.isEmpty() ? List.of() : read(paths), intended.root());
+        return decode(model, read(paths), intended.root());
     }
 
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
@@ -272,16 +272,22 @@ public final class DeviceReads {
         return isInner || (kind == Kind.LIST && !at.isEntry()) ? readable(model, place.parent()) : place;
     }
 
-    /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size. */
+    /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size, unless a read before writing has covered them. */
     public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
+        if (touched != null && touched.isUnderstood() && covers(tops(configurations, List.of(), intended))) {
+            return touched;
+        }
         return decode(intended.model(), readAll(configurations, List.of(), intended), intended.root());
     }
 
     /** Reads the top nodes of some configurations and of further paths, without decoding them. */
     List<Reading> readAll(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        List<Reading> readings = new ArrayList<>();
+        return readEach(tops(configurations, more, intended));
+    }
+
+    private static List<Path> tops(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended) {
         Stream<Path> ours = configurations.stream()
                 .filter(one -> one.model().equals(intended.model()))
                 .flatMap(DeviceReads::tops);
@@ -290,10 +296,7 @@ public final class DeviceReads {
                 .distinct()
                 .filter(top -> Nodes.isKnown(intended.model(), top))
                 .map(top -> top.elements().getFirst().keys().isEmpty() ? top : Path.ROOT);
-        for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
-            readings.addAll(read(top));
-        }
-        return readings;
+        return ChangedPaths.outermost(Stream.concat(ours, others).toList());
     }
 
     /** Reads all that the device has configured, in one request. */
@@ -373,6 +376,9 @@ public final class DeviceReads {
     }
 
     private List<Reading> read(List<Path> paths) throws BackendRefusedException, BackendUnavailableException {
+        if (answers.keySet().containsAll(paths)) {
+            return readEach(paths);
+        }
         try {
             return backend.read(paths);
         } catch (BackendUnavailableException e) {
@@ -386,12 +392,15 @@ public final class DeviceReads {
         if (!failure.isReset() || paths.contains(Path.ROOT)) {
             throw failure;
         }
-        if (depth(paths) == 1) {
-            return read(Path.ROOT);
-        }
+        return depth(paths) == 1
+                ? read(Path.ROOT)
+                : readEach(paths.stream().map(DeviceReads::top).distinct().toList());
+    }
+
+    private List<Reading> readEach(List<Path> paths) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> readings = new ArrayList<>();
-        for (Path top : paths.stream().map(DeviceReads::top).distinct().toList()) {
-            readings.addAll(read(top));
+        for (Path path : paths) {
+            readings.addAll(read(path));
         }
         return readings;
     }
