@@ -271,8 +271,9 @@ class RecognitionTest {
     private static void showSerial(FakeBackend device, String chassis, String fan) {
         device.state.put(
                 "components",
-                json("{'component':[{'name':'box','state':{'type':'net:CHASSIS','serial-no':'%s'}},{'name':'fan','state':{'type':'net:FAN','serial-no':'%s'}}]}"
-                        .formatted(chassis, fan)));
+                json(
+                        "{'component':[{'name':'box','state':{'type':'net:CHASSIS','serial-no':'%s'}},{'name':'fan','state':{'type':'net:FAN','serial-no':'%s'}}]}"
+                                .formatted(chassis, fan)));
     }
 
     @Test

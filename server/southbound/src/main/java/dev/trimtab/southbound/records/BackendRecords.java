@@ -48,7 +48,18 @@ public record BackendRecords(
 
     public static void remove(RecordStore store, TargetId target) {
         for (String prefix : List.of(
-                OLD_HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS, IMPORTS, SERIALS, DIFFERENCES, UNSAVED, REBOOTS)) {
+                OLD_HOLDS,
+                LOCATIONS,
+                SET_ASIDE,
+                FACTS,
+                PRIOR,
+                POSITIONS,
+                DELETIONS,
+                IMPORTS,
+                SERIALS,
+                DIFFERENCES,
+                UNSAVED,
+                REBOOTS)) {
             new Table<>(store, prefix + target, Codec.BYTES)
                     .removeIf(row -> row.id().isEmpty()
                             || row.id().startsWith("#")
