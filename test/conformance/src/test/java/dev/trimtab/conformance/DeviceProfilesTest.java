@@ -13,6 +13,7 @@ import dev.trimtab.fixtures.device.VendorDevice;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
+import io.grpc.Status;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -439,6 +444,170 @@ class DeviceProfilesTest {
             assertThat(undo.at("/targets/0/status").asText()).as("%s", undo).isEqualTo("applied");
             assertThat(has(device.inside())).doesNotContain("eth0/1");
             assertThat(state().toString()).doesNotContain("shared", "eth0/1");
+        }
+    }
+
+    @Test
+    void setThatTheDeviceKeepsResettingIsRefused() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            applied("update", PORT, "{'mtu':1500}");
+            device.resetSets(set -> set.toString().contains("9000"));
+            int before = device.sets();
+
+            String transaction = "/api/v1/transactions/"
+                    + clients.rest("PUT", "/api/v1/targets/" + target + "/data?path=/box:host/name", "\"9000\"", "")
+                            .body()
+                            .path("transaction");
+            Set<String> shown = ConcurrentHashMap.newKeySet();
+            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
+                JsonNode state = state();
+                shown.add(state.path("connection").asText() + " "
+                        + state.path("sync").asText());
+                return shown.contains("connected refused") || shown.contains("connected unreachable");
+            });
+
+            assertThat(shown).doesNotContain("connected unreachable");
+            awaitWords(transaction, "refused", "reset");
+            assertThat(device.sets() - before).isBetween(2, 10);
+            assertThat(ok("POST", transaction + "/rollback", "")
+                            .at("/targets/0/status")
+                            .asText())
+                    .isEqualTo("applied");
+            applied("update", PORT, "{'mtu':1400}");
+        }
+    }
+
+    @Test
+    void undoOfARefusalRestoresWhatTheDeviceHasCarriedOut() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            String undo = undoOfACarriedOutRefusal(device, () -> {});
+
+            assertThat(verdict(undo)).isEqualTo("applied");
+            assertThat(has(device.inside())).contains("1500").doesNotContain("9000");
+        }
+    }
+
+    @Test
+    void undoOfARefusalIsNotVerifiedIfItsPlacesCannotBeRead() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            String undo = undoOfACarriedOutRefusal(device, () -> device.refuseGets(true));
+
+            assertThat(verdict(undo)).isEqualTo("not-verified");
+        }
+    }
+
+    /** The device raises the MTU, and answers with an error. Returns the number of the automatic undo. */
+    private String undoOfACarriedOutRefusal(VendorDevice device, Runnable atTheRefusal) {
+        connect(device.port(), profile(Vendor.EOS));
+        applied("update", PORT, "{'mtu':1500}");
+        device.afterSet(set -> {
+            if (set.toString().contains("9000")) {
+                atTheRefusal.run();
+                throw Status.ABORTED.withDescription("a daemon has failed").asRuntimeException();
+            }
+        });
+        Clients.Answer answer = clients.rest(
+                "POST",
+                "/api/v1/transactions?undo-if-refused=true",
+                body("update", PORT, "{'mtu':9000}").replace('\'', '"'),
+                "wait=30");
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(502);
+        return answer.body().path("undone-by").asText();
+    }
+
+    private static String verdict(String transaction) {
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> ok("GET", "/api/v1/transactions/" + transaction, "")
+                                .at("/targets/0/status")
+                                .asText(),
+                        status -> !status.equals("pending"));
+    }
+
+    @Test
+    void adoptionThatACorrectionOverwritesIsNotApplied() throws Exception {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            applied("update", PORT, "{'mtu':9000}");
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'eth0/1','mtu':1400}]}}");
+            var arrived = new CompletableFuture<Boolean>();
+            var released = new CompletableFuture<Boolean>();
+            device.beforeSet(_ -> {
+                arrived.complete(true);
+                released.join();
+            });
+            String drift = "/api/v1/targets/" + target + "/drift";
+            long revision =
+                    ok("GET", "/api/v1/targets/" + target, "").path("revision").asLong();
+
+            clients.rest("POST", drift + "/correct", "", "");
+            await().atMost(PATIENCE).until(arrived::isDone);
+            var adoption = CompletableFuture.supplyAsync(() -> clients.rest("POST", drift + "/adopt", "", ""));
+            // The correction lands after the adoption, unless the adoption waits for it.
+            var _ = adoption.whenComplete((_, _) -> released.complete(true));
+            released.completeOnTimeout(true, 3, TimeUnit.SECONDS).join();
+            JsonNode adopted = adoption.get().body();
+
+            boolean isApplied =
+                    ok("GET", "/api/v1/targets/" + target, "").path("revision").asLong() > revision
+                            && verdict(adopted.path("transaction").asText()).equals("applied");
+            assertThat(has(device.inside())).as("%s", adopted).contains(isApplied ? "1400" : "9000");
+        }
+    }
+
+    @Test
+    void correctionBehindARefusedDeleteIsSentOrRefused() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            applied("update", "/ports", "{'port':[{'name':'a','mtu':9000},{'name':'b'}]}");
+            device.beforeSet(set -> {
+                if (set.getDeleteCount() > 0) {
+                    throw Status.ABORTED.withDescription("the port is in use").asRuntimeException();
+                }
+            });
+            assertThat(change("delete", "/ports/port[name=b]", "").status()).isEqualTo(502);
+            configure(device.inside(), "{'box:ports':{'port':[{'name':'a','mtu':1400}]}}");
+
+            Clients.Answer answer = clients.rest("POST", "/api/v1/targets/" + target + "/drift/correct", "", "");
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(answer)
+                            .satisfiesAnyOf(
+                                    refused -> assertThat(refused.status()).isEqualTo(409),
+                                    _ -> assertThat(has(device.inside())).contains("9000")));
+        }
+    }
+
+    @Test
+    void emptyDeviceIsReadWholeTwiceForItsFillAndOnceAfterARestart() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            target = "filled";
+            String entry = "/api/v1/targets/" + target;
+            ok("POST", "/api/v1/targets", "{'name':'" + target + "','model':'box','version':'1.0.0'}");
+            ok(
+                    "PUT",
+                    entry + "/data?path=/",
+                    "{'box:host':{'name':'leaf'},'box:ports':{'port':[{'name':'a','mtu':9000}]}}");
+
+            ok(
+                    "PATCH",
+                    entry,
+                    "{'connection':{'address':'127.0.0.1','port':%d,'tls':false,'drift-interval':604800,%s}}"
+                            .formatted(device.port(), profile(Vendor.EOS)));
+            awaitWords(entry, "in-sync");
+            long toFill = device.wholeReads("ports");
+
+            clients.close();
+            server.restart();
+            clients = server.clients();
+            awaitWords(entry, "in-sync");
+
+            assertThat(has(device.inside())).contains("leaf", "9000");
+            assertThat(toFill).as("reads for the fill").isBetween(1L, 2L);
+            assertThat(device.wholeReads("ports") - toFill)
+                    .as("reads after the restart")
+                    .isOne();
         }
     }
 

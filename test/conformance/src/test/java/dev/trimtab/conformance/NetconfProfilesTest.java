@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.net.Relay;
 import dev.trimtab.fixtures.netconf.Habit;
 import dev.trimtab.fixtures.netconf.SimulatedDevice;
 import dev.trimtab.fixtures.netconf.Vendor;
@@ -126,6 +127,34 @@ class NetconfProfilesTest {
 
         assertThat(device.read("running", "//user")).isEmpty();
         await().until(() -> device.ask(LOCK).equals(OK));
+    }
+
+    @Test
+    void cancelledCommitStaysAwayIfTheDeviceNoticesALostConnectionLate() throws Exception {
+        device = new SimulatedDevice(Vendor.NETOPEER2, Map.of("router", RouterTarget.yang()));
+        try (var relay = Relay.to(device.port())) {
+            target = RouterTarget.add(clients, device.credentials(relay.port()), relay.port(), ",'drift':'correct'");
+            target.apply("PUT", "/configuration", "{'host-name':'old'}");
+            String commit = target.apply("PATCH", "/configuration?confirm-within=600", "{'host-name':'cancelled'}")
+                    .at("/pending-commit/id")
+                    .asText();
+            device.overlookLosses();
+            relay.cut();
+            target.awaitWords(target.entry(), "cannot be locked");
+
+            JsonNode cancellation = target.send("POST", "/api/v1/pending-commits/" + commit + "/cancel", "");
+            long locks = count("lock");
+            await().until(() -> count("lock") > locks + 1); // a try that began after the cancellation has failed
+            device.noticeLosses();
+
+            target.awaitWords(transaction(cancellation), "\"status\":\"applied\"");
+            assertThat(device.read("running", "//host-name")).containsExactly("old");
+            target.awaitInSync();
+        }
+    }
+
+    private long count(String operation) {
+        return device.operations().stream().filter(operation::equals).count();
     }
 
     @ParameterizedTest
