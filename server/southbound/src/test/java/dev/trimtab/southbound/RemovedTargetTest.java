@@ -126,14 +126,23 @@ class RemovedTargetTest {
             var holds = new Holds(server.store(), server.targets(), Stream::empty);
             Hold hold = holds.of(context.id(), context.connection().location(), false);
             var runner = new Runner(
-                    BackendState.initial(new BackendState.Settings(context.id(), context.policy(), Duration.ZERO), hold),
+                    BackendState.initial(
+                            new BackendState.Settings(context.id(), context.policy(), Duration.ZERO), hold),
                     Clock.systemUTC(),
                     report,
-                    new StoreCommands(context.id(), holds, context.records().trusted(), context.results(), Clock.systemUTC()));
+                    new StoreCommands(
+                            context.id(), holds, context.records().trusted(), context.results(), Clock.systemUTC()));
             runner.start(lease, lease.sent());
-            Runner.Lanes lanes = runner.open(new Event.Connecting(hold, true, false, false)).orElseThrow();
+            Runner.Lanes lanes =
+                    runner.open(new Event.Connecting(hold, true, false, false)).orElseThrow();
             var drivers = new Drivers(
-                    new Drivers.Parts(context, backend, 1, new Neighbours(), holds, () -> runner.state().hold()),
+                    new Drivers.Parts(
+                            context,
+                            backend,
+                            1,
+                            new Neighbours(),
+                            holds,
+                            () -> runner.state().hold()),
                     new SetAside(context, server.store()),
                     releases);
             var commands = new RoundCommands(

@@ -34,12 +34,14 @@ public record UncountedWrites(DeviceReads reads) {
                 .filter(plan::writes)
                 .distinct()
                 .toList();
-        return read(places, to).map(now -> places.stream()
-                .filter(place -> plan.reads()
-                        .shownBefore(place, to)
-                        .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
-                        .orElseGet(() -> shows(now, to, place) && (drift.contains(place) || !shows(now, base, place))))
-                .toList());
+        return read(places, to)
+                .map(now -> places.stream()
+                        .filter(place -> plan.reads()
+                                .shownBefore(place, to)
+                                .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
+                                .orElseGet(() ->
+                                        shows(now, to, place) && (drift.contains(place) || !shows(now, base, place))))
+                        .toList());
     }
 
     /** The places at which the device shows another configuration, and not the intended one. */
@@ -59,7 +61,10 @@ public record UncountedWrites(DeviceReads reads) {
         Instance at = PathResolver.logged(configuration.model(), place);
         if (configuration.read(at.id()).isEmpty()) {
             return !device.configures(at, reads.areExact())
-                    || device.tree().readNode(at.id()).filter(node -> Nodes.isDefault(at.schema(), node)).isPresent();
+                    || device.tree()
+                            .readNode(at.id())
+                            .filter(node -> Nodes.isDefault(at.schema(), node))
+                            .isPresent();
         }
         var comparison = new Comparison(configuration, device, _ -> false);
         comparison.add(place);

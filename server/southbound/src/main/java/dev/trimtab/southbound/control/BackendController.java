@@ -161,13 +161,15 @@ public final class BackendController implements Controller {
                         shared.holds().of(id, location(), connection.isObserved())),
                 shared.clock(),
                 report,
-                new StoreCommands(id, shared.holds(), new BackendRecords(shared.store(), id).trusted(), shared.results(), shared.clock()));
+                new StoreCommands(
+                        id,
+                        shared.holds(),
+                        new BackendRecords(shared.store(), id).trusted(),
+                        shared.results(),
+                        shared.clock()));
         // A connection can outlast the reboot, as at a proxy. Then no new session compares the device.
         this.reboot = new ExpectedReboot(
-                BackendRecords.reboots(shared.store(), id),
-                report,
-                shared.clock(),
-                this::checkDrift);
+                BackendRecords.reboots(shared.store(), id), report, shared.clock(), this::checkDrift);
     }
 
     public BackendId id() {
@@ -518,7 +520,8 @@ public final class BackendController implements Controller {
         return name.equals(id.name())
                 ? hold().otherTarget()
                 : status().systems().stream()
-                        .filter(one -> one.name().equals(name) && !one.otherTarget().isEmpty())
+                        .filter(one ->
+                                one.name().equals(name) && !one.otherTarget().isEmpty())
                         .map(one -> new TargetId(one.otherTarget()))
                         .findFirst();
     }
@@ -573,7 +576,8 @@ public final class BackendController implements Controller {
             return;
         }
         Neighbours neighbours = shared.connector().neighbours();
-        Runnable leave = connection.proxy() == null ? () -> {} : neighbours.add(connection.proxy(), () -> hold().isAnother());
+        Runnable leave =
+                connection.proxy() == null ? () -> {} : neighbours.add(connection.proxy(), () -> hold().isAnother());
         try (Backend backend = connect();
                 var drivers = new Drivers(
                         new Drivers.Parts(context, backend, term, neighbours, shared.holds(), this::hold),
@@ -614,14 +618,17 @@ public final class BackendController implements Controller {
                 && !mayHaveChanges
                 && !context.policy().correctsDrift()
                 && shared.log().isAddedByUndo(id.target());
-        return new Event.Connecting(stored, isRestored, shared.store().applied(id).isPresent() || mayHaveChanges, isBack);
+        return new Event.Connecting(
+                stored, isRestored, shared.store().applied(id).isPresent() || mayHaveChanges, isBack);
     }
 
     private void serve(Runner.Lanes lanes, Drivers drivers, Context supervision) {
         Drivers.Parts parts = drivers.parts();
         var imports = new PeriodicImport(drivers, shared.reads().turn(), shared.commit());
         session = new Session(
-                parts.backend(), drivers, new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings()));
+                parts.backend(),
+                drivers,
+                new DeviceReadings(parts.context(), parts.backend(), shared.reads(), shared.readings()));
         Supervised driftCheck = shared.supervisor()
                 .start(new ComparisonCommands(
                         runner,
@@ -629,7 +636,11 @@ public final class BackendController implements Controller {
                         drivers,
                         new ComparisonCommands.Services(shared.adoption(), imports, shared.corrections(), turn)));
         try {
-            new RoundCommands(runner, drivers, shared.corrections(), new RoundCommands.Progress(turn, () -> confirmed(supervision)))
+            new RoundCommands(
+                            runner,
+                            drivers,
+                            shared.corrections(),
+                            new RoundCommands.Progress(turn, () -> confirmed(supervision)))
                     .run(lanes.rounds());
         } finally {
             driftCheck.cancel();
@@ -664,7 +675,8 @@ public final class BackendController implements Controller {
                 observation.ifPresent(looks -> looks.look(connected));
             }
         };
-        Backend device = shared.connector().connect(id.target(), connection, () -> hold().record().identity(), onSession);
+        Backend device = shared.connector()
+                .connect(id.target(), connection, () -> hold().record().identity(), onSession);
         Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
         backend.set(opened);
         onSession.run(); // the first session may have come before there was anybody to look

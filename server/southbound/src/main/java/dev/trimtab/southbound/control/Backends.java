@@ -126,10 +126,12 @@ public interface Backends extends AnswerSource {
 
     /** Gives some of the target's backends their configuration again, whatever they have, and ends their holds. */
     default void correct(
-            Principal user, TargetId target, Predicate<BackendController> which, boolean freesValues, boolean mayDeleteMost) {
-        of(target).stream()
-                .filter(which)
-                .forEach(one -> one.correct(user, freesValues, mayDeleteMost));
+            Principal user,
+            TargetId target,
+            Predicate<BackendController> which,
+            boolean freesValues,
+            boolean mayDeleteMost) {
+        of(target).stream().filter(which).forEach(one -> one.correct(user, freesValues, mayDeleteMost));
     }
 
     /**

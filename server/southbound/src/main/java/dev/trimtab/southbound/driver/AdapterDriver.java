@@ -185,7 +185,11 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Event.Greeted greet(Command.Greet command) {
         results.lostTrack();
-        return new Event.Greeted(Sighting.of(backend.session()), null, "", !context.records().deletions().paths().isEmpty());
+        return new Event.Greeted(
+                Sighting.of(backend.session()),
+                null,
+                "",
+                !context.records().deletions().paths().isEmpty());
     }
 
     @Override
@@ -221,7 +225,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
         Goal goal = command.goal();
         Plan plan = plan(goal);
         BackendChange.Marks marks = plan.change().marks();
-        boolean lacksPolicy = backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
+        boolean lacksPolicy =
+                backend.systems().isPresent() && goal.known().applied() == null && goal.isRepeated(context);
         return new Attempt(
                 goal,
                 plan,
@@ -275,8 +280,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     /** An object may be as the confirmed or as the next configuration has it. Only what is neither is drift. */
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
-        boolean followsRestore =
-                goal.known().applied() == null && !backend.features().reportsDeliveries() && parts.holds().awaitsReview();
+        boolean followsRestore = goal.known().applied() == null
+                && !backend.features().reportsDeliveries()
+                && parts.holds().awaitsReview();
         if (!(goal.waiting().whole() || followsRestore) || confirmed == null) {
             return List.of();
         }
@@ -316,7 +322,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
         Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, () -> Evidence.NONE);
         if (result instanceof Event.Accepted) {
             context.report().arbitration(backend.arbitrates());
-            Optional.ofNullable(change.marks()).ifPresent(marked -> gate.accepted(write.attempt().to(), marked));
+            Optional.ofNullable(change.marks())
+                    .ifPresent(marked -> gate.accepted(write.attempt().to(), marked));
         } else {
             results.lostTrack();
         }

@@ -57,7 +57,10 @@ public record ChangeSender(BackendId id, Backend backend, Leadership leadership,
             throws BackendRefusedException, InterruptedException {
         leadership.confirmLeadership(); // a deposed leader counts no attempt
         ApplyObserver.Attempt attempt = observer.begin(
-                id, write.attempt().goal().steps().stream().map(Backlog.Step::transaction).toList());
+                id,
+                write.attempt().goal().steps().stream()
+                        .map(Backlog.Step::transaction)
+                        .toList());
         var outcome = ApplyObserver.Outcome.UNREACHABLE;
         int taken = 0;
         try {
@@ -74,7 +77,8 @@ public record ChangeSender(BackendId id, Backend backend, Leadership leadership,
             throw e;
         } catch (BackendUnavailableException e) {
             BackendChange unanswered = e.isUnanswered() && taken < parts.size() ? parts.get(taken) : null;
-            return new Event.WriteFailed(write, e, unanswered, e.isUnanswered() || backend.session() != write.session());
+            return new Event.WriteFailed(
+                    write, e, unanswered, e.isUnanswered() || backend.session() != write.session());
         } finally {
             attempt.end(outcome);
         }
@@ -91,8 +95,8 @@ public record ChangeSender(BackendId id, Backend backend, Leadership leadership,
             Results.requireLeadership(leadership);
             throw index == 0
                     ? e
-                    : BackendRefusedException.partial(
-                            "it took " + index + " of " + parts.size() + " parts and refused the next: " + e.getMessage());
+                    : BackendRefusedException.partial("it took " + index + " of " + parts.size()
+                            + " parts and refused the next: " + e.getMessage());
         }
     }
 }

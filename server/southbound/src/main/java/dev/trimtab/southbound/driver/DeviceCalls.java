@@ -59,7 +59,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         return Event.Check.of(() -> check(given, isUnsent, last, suspects, see(given.model(), suspects.hold())));
     }
 
-    private Event.Check check(TargetSnapshot given, boolean isUnsent, @Nullable LastComparison last, Suspects suspects, Sighting seen)
+    private Event.Check check(
+            TargetSnapshot given, boolean isUnsent, @Nullable LastComparison last, Suspects suspects, Sighting seen)
             throws BackendRefusedException, BackendUnavailableException {
         DevicePlanner planner = planner();
         Observed observed = planner.observe(given, isUnsent, last);
@@ -68,7 +69,10 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         }
         DeviceRecognition.Answer answer = suspects.hold().needsAnswer(seen.session())
                 ? new DeviceRecognition(
-                                state, planner.reads(), suspects.hold().compare(seen.identity()), suspects.others().apply(seen.identity()))
+                                state,
+                                planner.reads(),
+                                suspects.hold().compare(seen.identity()),
+                                suspects.others().apply(seen.identity()))
                         .with(seen.serials())
                         .of(given, found)
                 : null;
@@ -82,9 +86,14 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         long session = sender.backend().session();
         String identity = sender.backend().identity();
         Sighting last = hold.asked().seen();
-        List<String> serials = last.session() == session ? last.serials() : SerialNumbers.of(model, planner().reads());
+        List<String> serials = last.session() == session
+                ? last.serials()
+                : SerialNumbers.of(model, planner().reads());
         return new Sighting(
-                session, identity, serials, hold.compare(identity).hasChanged() || state.records().trusted().excludes(serials));
+                session,
+                identity,
+                serials,
+                hold.compare(identity).hasChanged() || state.records().trusted().excludes(serials));
     }
 
     /**
@@ -96,13 +105,20 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
             throws BackendUnavailableException {
         TargetSnapshot given = command.given();
         Sighting seen = see(command.intended().model(), suspects.hold());
-        boolean isRead = state.policy().readsBack() || untrustedProxy != null || seen.hasChanged() || suspects.hold().hasMoved();
+        boolean isRead = state.policy().readsBack()
+                || untrustedProxy != null
+                || seen.hasChanged()
+                || suspects.hold().hasMoved();
         Event.Check check = given == null || !isRead
                 ? null
                 : Event.Check.of(() -> check(given, false, null, suspects, seen))
-                        .covering(found -> Coverage.of(given, found, state.policy().isExclusive()));
+                        .covering(found ->
+                                Coverage.of(given, found, state.policy().isExclusive()));
         return new Event.Greeted(
-                seen, check, untrustedProxy == null ? "" : untrustedProxy.get(), !state.records().deletions().paths().isEmpty());
+                seen,
+                check,
+                untrustedProxy == null ? "" : untrustedProxy.get(),
+                !state.records().deletions().paths().isEmpty());
     }
 
     public Event.Fenced fence(Event.Greeted greeted) {
@@ -129,7 +145,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     public List<Event.RolledBack> rolledBack(Predicate<Revision> isUndone, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<TargetSnapshot> unconfirmed = state.sent().unconfirmed();
-        RollbackTimer timer = unconfirmed.isEmpty() ? null : sender.backend().rollbackTimer().orElse(null);
+        RollbackTimer timer =
+                unconfirmed.isEmpty() ? null : sender.backend().rollbackTimer().orElse(null);
         if (timer == null) {
             return List.of();
         }
@@ -159,7 +176,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
 
     /** See {@link Command.ReadRefused}. */
     public Event.RefusedRead readRefused(Command.ReadRefused command) {
-        return new Event.RefusedRead(command, uncounted().ofRefused(command.write().attempt().plan()).orElse(null));
+        return new Event.RefusedRead(
+                command, uncounted().ofRefused(command.write().attempt().plan()).orElse(null));
     }
 
     /** See {@link Command.Verify}. */
@@ -222,6 +240,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
             return Optional.of(Hold.Reason.UNDONE_IMPORT); // the next replacement would delete what was released
         }
         // The new model may see what an import skipped.
-        return Optional.of(Hold.Reason.MIGRATION).filter(_ -> isMigration && state.policy().deletesAdditions());
+        return Optional.of(Hold.Reason.MIGRATION)
+                .filter(_ -> isMigration && state.policy().deletesAdditions());
     }
 }

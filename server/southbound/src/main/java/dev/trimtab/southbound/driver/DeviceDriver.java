@@ -129,13 +129,14 @@ public final class DeviceDriver implements Driver {
         setAside.retry(false);
         saver.connected();
         String proxy = context.connection().proxy();
-        Event.Greeted answer = calls()
-                .greet(
+        Event.Greeted answer = calls().greet(
                         command,
                         suspects(),
                         proxy == null
                                 ? null
-                                : () -> parts.neighbours().any(proxy, Neighbours.Neighbour::isAnother) ? Neighbours.reason(proxy) : "");
+                                : () -> parts.neighbours().any(proxy, Neighbours.Neighbour::isAnother)
+                                        ? Neighbours.reason(proxy)
+                                        : "");
         greeted = answer.seen().session();
         return answer;
     }
@@ -177,8 +178,10 @@ public final class DeviceDriver implements Driver {
         }
         TargetSnapshot original = setAside.isActive() ? context.sent().original(goal.to()) : null;
         TargetSnapshot next = setAside.next(goal.to(), goal.known().applied() != null && !isWhole);
-        List<Event.RolledBack> rolledBack = calls().rolledBack(one -> context.marks().isUnconfirmed(next.target(), one), next);
-        rolledBack.forEach(one -> context.report().leftBehind(Maps.toMap(one.leftBehind(), _ -> LeftBehind.SHARED), List.of()));
+        List<Event.RolledBack> rolledBack =
+                calls().rolledBack(one -> context.marks().isUnconfirmed(next.target(), one), next);
+        rolledBack.forEach(one ->
+                context.report().leftBehind(Maps.toMap(one.leftBehind(), _ -> LeftBehind.SHARED), List.of()));
         var part = new Goal(next, goal.waiting(), goal.followsSteps() && original == null, goal.known(), goal.now());
         return new Event.Chosen(goal, part, original, rolledBack, deadline, false);
     }
@@ -186,7 +189,8 @@ public final class DeviceDriver implements Driver {
     private Attempt.@Nullable Timer timer(Goal goal) throws BackendUnavailableException {
         return backend.rollbackTimer().isEmpty()
                 ? null
-                : new Attempt.Timer(TimedCommits.deadline(context.marks(), goal.to()).orElse(null));
+                : new Attempt.Timer(
+                        TimedCommits.deadline(context.marks(), goal.to()).orElse(null));
     }
 
     /** The timer of the commit that waits. */
@@ -214,9 +218,13 @@ public final class DeviceDriver implements Driver {
         Event.OfRound result = calls(context.state(goal.now())).write(write, timer, context.clock());
         if (result instanceof Event.Accepted) {
             context.report().arbitration(backend.arbitrates());
-        } else if (result instanceof Event.WriteFailed failed && failed.isLost() && !failed.failure().isReset() && isFinal(goal)) {
+        } else if (result instanceof Event.WriteFailed failed
+                && failed.isLost()
+                && !failed.failure().isReset()
+                && isFinal(goal)) {
             try {
-                setAside.unanswered(goal.to(), goal.steps(), String.valueOf(failed.failure().getMessage()));
+                setAside.unanswered(
+                        goal.to(), goal.steps(), String.valueOf(failed.failure().getMessage()));
             } catch (BackendUnavailableException _) {
                 // The next try counts the loss.
             }
@@ -239,7 +247,8 @@ public final class DeviceDriver implements Driver {
                 .leftBehind(
                         evidence.leftBehind(),
                         context.report().leftBehind().keySet().stream()
-                                .filter(path -> !Nodes.at(attempt.plan().to(), path).isEmpty())
+                                .filter(path ->
+                                        !Nodes.at(attempt.plan().to(), path).isEmpty())
                                 .toList());
         String remark = unsaved.or(() -> backend.whyNoRollbackTimer()
                         .filter(_ -> context.marks().isUnconfirmed(sent.target(), sent.revision()))

@@ -41,14 +41,21 @@ public final class Drivers implements AutoCloseable {
 
     /** What both drivers work with. */
     public record Parts(
-            BackendContext context, Backend backend, long term, Neighbours neighbours, Holds holds, Supplier<Hold> hold) {
+            BackendContext context,
+            Backend backend,
+            long term,
+            Neighbours neighbours,
+            Holds holds,
+            Supplier<Hold> hold) {
         ChangeSender sender() {
             return new ChangeSender(context.id(), backend, context.results(), context.observer());
         }
 
         void save(Plan plan) throws BackendRefusedException, BackendUnavailableException {
             ChangeSender.save(
-                    plan, context.records(), one -> context.overwritten().save(context.id(), one.change(), one.nodes()));
+                    plan,
+                    context.records(),
+                    one -> context.overwritten().save(context.id(), one.change(), one.nodes()));
         }
     }
 
@@ -108,8 +115,7 @@ public final class Drivers implements AutoCloseable {
     public Optional<List<BackendPreview>> planned(TargetChange change, TargetSnapshot present) {
         try {
             return get() instanceof DeviceDriver
-                    ? Optional.of(
-                            new DevicePreview(device.planner(), change, present).all(_ -> List.of()))
+                    ? Optional.of(new DevicePreview(device.planner(), change, present).all(_ -> List.of()))
                     : Optional.empty();
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return Optional.of(List.of(BackendPreview.unknown(context.id(), String.valueOf(e.getMessage()))));
@@ -133,7 +139,8 @@ public final class Drivers implements AutoCloseable {
                 .confirmed()
                 .filter(one -> one.model().equals(configuration.model()))
                 .orElse(configuration);
-        TargetSnapshot given = Nodes.written(confirmed, parts.hold().get().unsentInBackup(context.log(), confirmed, configuration));
+        TargetSnapshot given =
+                Nodes.written(confirmed, parts.hold().get().unsentInBackup(context.log(), confirmed, configuration));
         try {
             return Optional.of(get().revocations(configuration).stream()
                     .filter(one -> one.isOf(given, configuration))

@@ -91,7 +91,8 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
      * @param isBack whether an undo has brought its target back, and what was changed meanwhile has to stay
      */
     public Hold begin(boolean isRestored, boolean hasGotChanges, boolean isBack) {
-        return new Hold(subject, begun(hasGotChanges, isBack), isRestored ? Stage.BEGUN : Stage.UNRESTORED, Asked.NEVER);
+        return new Hold(
+                subject, begun(hasGotChanges, isBack), isRestored ? Stage.BEGUN : Stage.UNRESTORED, Asked.NEVER);
     }
 
     private HoldRecord begun(boolean hasGotChanges, boolean isBack) {
@@ -144,7 +145,9 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
 
     /** Whether it is not known yet that the backend of a session is the right one. */
     public boolean needsAnswer(long session) {
-        return asked.seen().session() != session || asked.answer().kind() == DeviceRecognition.Kind.UNKNOWN || mayBeAnother();
+        return asked.seen().session() != session
+                || asked.answer().kind() == DeviceRecognition.Kind.UNKNOWN
+                || mayBeAnother();
     }
 
     /** How the backend's address and identity compare with the trusted ones. */
@@ -231,7 +234,8 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
         if (isNewer(present)) {
             throw new Failure.FailedPrecondition("target " + subject.target()
                             + " is held, and an import would drop what was committed since the restore;"
-                            + " first end the hold with 'trimtab drift " + subject.target() + "' and --adopt or --correct")
+                            + " first end the hold with 'trimtab drift " + subject.target()
+                            + "' and --adopt or --correct")
                     .asException();
         }
     }
@@ -323,9 +327,7 @@ public record Hold(Subject subject, HoldRecord record, Stage stage, Asked asked)
      * @param freesValues whether pools may hand out the values that the backend used
      */
     public Hold correct(boolean freesValues) {
-        Hold trusted = mayBeAnother()
-                ? identify(asked.seen(), DeviceRecognition.Answer.SAME_OR_EMPTY)
-                : this;
+        Hold trusted = mayBeAnother() ? identify(asked.seen(), DeviceRecognition.Answer.SAME_OR_EMPTY) : this;
         HoldRecord next = freesValues ? trusted.record.with(Reading.DONE, List.of()) : trusted.record;
         return next.reading() == Reading.DONE
                 ? trusted.with(next).released()

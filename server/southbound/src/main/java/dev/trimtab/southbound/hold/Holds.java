@@ -83,7 +83,9 @@ public final class Holds implements UsedValues {
 
     /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
     public boolean awaitsReview() {
-        return LastRestore.of(store).filter(last -> last.acknowledgedBy().isEmpty()).isPresent();
+        return LastRestore.of(store)
+                .filter(last -> last.acknowledgedBy().isEmpty())
+                .isPresent();
     }
 
     /** Whether a backend is held after a restore. */
@@ -101,9 +103,11 @@ public final class Holds implements UsedValues {
 
     /** Replaces a record. A hold that {@link #begin} has stored since {@code before} was read stays. */
     public void store(BackendId backend, HoldRecord before, HoldRecord after) {
-        table.update(id(backend), present -> present.filter(one -> one.reading() == Reading.UNREAD && !one.equals(before))
-                .map(begun -> after.heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, begun.values()))
-                .or(() -> Optional.of(after)));
+        table.update(
+                id(backend),
+                present -> present.filter(one -> one.reading() == Reading.UNREAD && !one.equals(before))
+                        .map(begun -> after.heldFor(Hold.Reason.RESTORE).with(Reading.UNREAD, begun.values()))
+                        .or(() -> Optional.of(after)));
         if (targets.settings(backend.target()).isEmpty()) { // the record would outlast the removal of its target
             table.remove(id(backend));
         }

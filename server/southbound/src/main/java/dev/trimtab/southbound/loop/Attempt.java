@@ -18,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param timer null unless the device can roll a commit back by itself
  */
 public record Attempt(
-        Goal goal, Plan plan, List<LoggedChange> changes, boolean isWrite, boolean isDoubtful, @Nullable Timer timer) {
+        Goal goal,
+        Plan plan,
+        List<LoggedChange> changes,
+        boolean isWrite,
+        boolean isDoubtful,
+        @Nullable Timer timer) {
     /** @param deadline when the server undoes the goal's commit; null if that needs no confirmation, or has got it */
     public record Timer(@Nullable Instant deadline) {}
 
@@ -35,12 +40,15 @@ public record Attempt(
     boolean hasTimedChange() {
         return changes.stream()
                 .anyMatch(change -> change.lineage().isTimed()
-                        && changes.stream().noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
+                        && changes.stream()
+                                .noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
     }
 
     /** Whether one of the changes takes something over from a backend. */
     boolean isImport(BackendId backend) {
-        return changes.stream().anyMatch(change -> change.isImportAt(backend) && !change.lineage().isUndo());
+        return changes.stream()
+                .anyMatch(change ->
+                        change.isImportAt(backend) && !change.lineage().isUndo());
     }
 
     /** Whether a refusal of the old values that an undo restores would keep a later change from the backend. */

@@ -92,7 +92,8 @@ final class ComparisonSteps {
     /** Many targets that begin together are not compared together. */
     void start() {
         set(Watch.initial(next.settings.id().name()));
-        long offset = Math.floorMod(next.settings.id().target().hashCode() * 31L, interval().toMillis());
+        long offset = Math.floorMod(
+                next.settings.id().target().hashCode() * 31L, interval().toMillis());
         next.run(new Command.StartTimer(Command.Timer.CHECK, Duration.ofMillis(1 + offset), false));
     }
 
@@ -164,7 +165,8 @@ final class ComparisonSteps {
             case Event.ComparisonFailed() -> {
                 unverified(new Unknown(Cause.OTHER, Watch.FAILED));
                 last = Checked.unknown(next.settings.id().name(), Watch.FAILED);
-                // A comparison that throws is repeated no faster than one that gets no answer: it reads all of the backend.
+                // A comparison that throws is repeated no faster than one that gets no answer: it reads all of the
+                // backend.
                 next.run(new Command.StopTimer(Command.Timer.LOOK));
                 next.run(new Command.StartTimer(Command.Timer.CHECK, backoff(), true));
                 rest();
@@ -188,17 +190,23 @@ final class ComparisonSteps {
                 skip(NO_CONNECTION, interval());
             } else if (next.hold.isOn()) {
                 next.run(new Command.CompareHeld(
-                        confirmed.filter(one -> one.model().equals(intended.model())).orElse(intended), intended));
+                        confirmed
+                                .filter(one -> one.model().equals(intended.model()))
+                                .orElse(intended),
+                        intended));
             } else if (next.hold.asked().seen().session() != session) {
                 skip("it has not been asked yet who it is", SOON);
             } else {
                 next.run(new Command.ReadDevice(run().appliesPolicy()));
             }
-        } else if (!status.systems(system -> system.status() == SystemHealth.Status.NOT_VERIFIED).isEmpty()) {
+        } else if (!status.systems(system -> system.status() == SystemHealth.Status.NOT_VERIFIED)
+                .isEmpty()) {
             skip("one of its systems cannot be read", interval());
         } else if (session == 0 || troubled.isPresent()) {
             skip(session == 0 ? NO_CONNECTION : troubled.orElseThrow(), SOON);
-        } else if (confirmed.isEmpty() || run().sent().size() > 1 || next.late.threaten(confirmed.get().revision())) {
+        } else if (confirmed.isEmpty()
+                || run().sent().size() > 1
+                || next.late.threaten(confirmed.get().revision())) {
             skip(CHANGING, SOON); // after a late Set, what differs may be our own value, which is about to be repaired
         } else {
             next.run(new Command.Compare(confirmed.get(), intended));
@@ -219,7 +227,9 @@ final class ComparisonSteps {
                 if (run().appliesPolicy()) {
                     applyPolicy(found, drift, result.intended());
                 } else {
-                    boolean mayRepairItself = corrects && !drift.unfit().isEmpty() && !result.traits().hasInspection();
+                    boolean mayRepairItself = corrects
+                            && !drift.unfit().isEmpty()
+                            && !result.traits().hasInspection();
                     end(mayRepairItself ? RECHECK : interval());
                 }
             }
@@ -252,9 +262,10 @@ final class ComparisonSteps {
         } else if (next.now.minus(SETTLING).isBefore(next.status.get().differed())) {
             end(RECHECK); // adopting an outdated answer would undo the change
         } else if (found.hasLostMost() || drift.edits().isEmpty()) {
-            next.status.problem(found.hasLostMost()
-                    ? "the backend has lost most of its configuration; that is only taken over on request"
-                    : Drift.NOT_ADOPTABLE);
+            next.status.problem(
+                    found.hasLostMost()
+                            ? "the backend has lost most of its configuration; that is only taken over on request"
+                            : Drift.NOT_ADOPTABLE);
             end(pause);
         } else {
             adopt(drift, Sets.union(found.kept(), found.returned()), intended, pause);
@@ -283,7 +294,10 @@ final class ComparisonSteps {
     /** What a user has deleted returns only on request. */
     private void adopt(Drift drift, Set<Path> kept, TargetSnapshot intended, Duration pause) {
         List<Operation> operations = drift.adoption(
-                intended, drift.edits().stream().filter(edit -> !kept.contains(edit.path())).toList());
+                intended,
+                drift.edits().stream()
+                        .filter(edit -> !kept.contains(edit.path()))
+                        .toList());
         if (operations.isEmpty()) {
             end(pause);
         } else {
@@ -299,10 +313,11 @@ final class ComparisonSteps {
         TargetSnapshot intended = result.intended();
         switch (result.check().observed()) {
             case Observed.Compared found -> {
-                int differences = show(found, edit -> Drift.keepsHold(edit, intended, next.hold.isNewer(intended))).count();
+                int differences = show(found, edit -> Drift.keepsHold(edit, intended, next.hold.isNewer(intended)))
+                        .count();
                 if (!next.hold.isOn()) {
                     Event.Recognized who = result.check().who();
-if (hasMoved && differences > 0 && (who == null || who.hasNewDifferences())) {
+                    if (hasMoved && differences > 0 && (who == null || who.hasNewDifferences())) {
                         next.backlog = next.backlog.correct(null, false); // it is an empty replacement
                     }
                 } else if (differences == 0 && result.traits().hasSystems() && !found.isConclusive()) {
@@ -399,9 +414,10 @@ if (hasMoved && differences > 0 && (who == null || who.hasNewDifferences())) {
         if (isCheck) {
             next.run(new Command.StartTimer(Command.Timer.CHECK, pause, hasJitter));
         }
-        next.run(isCheck || pause.equals(interval())
-                ? new Command.StopTimer(Command.Timer.LOOK)
-                : new Command.StartTimer(Command.Timer.LOOK, pause, hasJitter));
+        next.run(
+                isCheck || pause.equals(interval())
+                        ? new Command.StopTimer(Command.Timer.LOOK)
+                        : new Command.StartTimer(Command.Timer.LOOK, pause, hasJitter));
         next.run(new Command.EndComparison(next.hold.isAfterRestore(), last.count() > 0));
     }
 

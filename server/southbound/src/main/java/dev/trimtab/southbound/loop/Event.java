@@ -49,7 +49,8 @@ public sealed interface Event {
      *
      * @param stored the hold as it is stored, in case it is not in force yet
      */
-    record CorrectionRequested(Principal user, boolean freesValues, boolean mayDeleteMost, Hold stored) implements Event {}
+    record CorrectionRequested(Principal user, boolean freesValues, boolean mayDeleteMost, Hold stored)
+            implements Event {}
 
     /** Somebody wants a comparison. Only one that {@code appliesPolicy} may correct or adopt. */
     record ComparisonRequested(boolean appliesPolicy) implements Event {}
@@ -69,14 +70,19 @@ public sealed interface Event {
     record Superseded() implements OfRound {}
 
     /** The session is a new one, or 0 if there is none. The problem says why, if that is known. */
-    record SessionChanged(TargetSnapshot intended, long session, String problem, boolean hasSessionRollback) implements OfRound {}
+    record SessionChanged(TargetSnapshot intended, long session, String problem, boolean hasSessionRollback)
+            implements OfRound {}
 
     /**
      * @param hasWork whether there is something to send even without a new revision
      * @param deadline that of the provisional commit; null if that is confirmed
      */
-    record Polled(TargetSnapshot intended, Instant time, Traits traits, boolean hasWork, @Nullable Instant deadline)
-            implements OfRound {}
+    record Polled(
+            TargetSnapshot intended,
+            Instant time,
+            Traits traits,
+            boolean hasWork,
+            @Nullable Instant deadline) implements OfRound {}
 
     /**
      * @param check null unless a device was read
@@ -149,11 +155,16 @@ public sealed interface Event {
      * @param unanswered the Set that may still arrive; null if none may
      * @param isLost whether the answer or the session was lost
      */
-    record WriteFailed(Command.Write write, BackendUnavailableException failure, @Nullable BackendChange unanswered, boolean isLost)
+    record WriteFailed(
+            Command.Write write,
+            BackendUnavailableException failure,
+            @Nullable BackendChange unanswered,
+            boolean isLost)
             implements OfRound {}
 
     /** @param written the places that newly show the refused write; null if they cannot be read */
-    record RefusedRead(Command.ReadRefused command, @Nullable List<Path> written) implements OfRound {}
+    record RefusedRead(
+            Command.ReadRefused command, @Nullable List<Path> written) implements OfRound {}
 
     record Verified(Attempt attempt, Evidence evidence) implements OfRound {}
 
@@ -169,7 +180,8 @@ public sealed interface Event {
      * @param hold why the device has to be compared before it gets more; null if it need not
      * @param remark for the result, such as on saving
      */
-    record Noted(Attempt attempt, Evidence evidence, List<Backlog.Step> steps, Hold.@Nullable Reason hold, String remark)
+    record Noted(
+            Attempt attempt, Evidence evidence, List<Backlog.Step> steps, Hold.@Nullable Reason hold, String remark)
             implements OfRound {}
 
     /** @param isComplete false while the backend has only a part of the revision */
@@ -210,7 +222,11 @@ public sealed interface Event {
      * @param problem why the differences were not imported; empty if nobody has tried
      */
     record DeviceRead(
-            Observed.Compared compared, @Nullable TargetSnapshot found, List<Path> leftOut, Coverage coverage, String problem)
+            Observed.Compared compared,
+            @Nullable TargetSnapshot found,
+            List<Path> leftOut,
+            Coverage coverage,
+            String problem)
             implements OfComparison {}
 
     record DeviceUnread(Observed.Unknown why) implements OfComparison {}

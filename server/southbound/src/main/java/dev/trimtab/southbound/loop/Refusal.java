@@ -23,11 +23,15 @@ public record Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedExcept
     public List<Edit> corrected() {
         return attempt == null
                 ? List.of()
-                : attempt.plan().corrected().stream().filter(edit -> written.contains(edit.path())).toList();
+                : attempt.plan().corrected().stream()
+                        .filter(edit -> written.contains(edit.path()))
+                        .toList();
     }
 
     public String reason() {
         return cause.getMessage()
- + (written.isEmpty() ? "" : "; the device has carried it out all the same at " + StateReport.listed(written));
+                + (written.isEmpty()
+                        ? ""
+                        : "; the device has carried it out all the same at " + StateReport.listed(written));
     }
 }

@@ -77,7 +77,8 @@ final class RoundSteps {
     }
 
     Delivery get() {
-        return new Delivery(activity, session, known, doubt, failures, provisional, ofParts, suspect, withoutOldValues, probed);
+        return new Delivery(
+                activity, session, known, doubt, failures, provisional, ofParts, suspect, withoutOldValues, probed);
     }
 
     void start() {
@@ -99,7 +100,9 @@ final class RoundSteps {
         if (activity == Activity.IDLE) {
             activity = Activity.BUSY;
             next.run(new Command.StopTimer(Command.Timer.ROUND));
-            next.run(new Command.Poll(session.number(), provisional == null ? null : provisional.attempt().to()));
+            next.run(new Command.Poll(
+                    session.number(),
+                    provisional == null ? null : provisional.attempt().to()));
         } else if (activity == Activity.BUSY) {
             activity = Activity.SIGNALLED;
         }
@@ -181,9 +184,12 @@ final class RoundSteps {
         } else if (!session.isGreeted()) {
             next.run(new Command.Greet(
                     polled.intended(),
-                    next.sent.confirmed()
+                    next.sent
+                            .confirmed()
                             .or(() -> next.sent.snapshots().stream().findFirst())
-                            .filter(given -> given.model().id().equals(polled.intended().model().id()))
+                            .filter(given -> given.model()
+                                    .id()
+                                    .equals(polled.intended().model().id()))
                             .orElse(null)));
         } else if (next.settings.isObserved()) {
             if (!next.sent.isConfirmed(polled.intended())) {
@@ -206,8 +212,12 @@ final class RoundSteps {
                 unavailable(BackendUnavailableException.unfinished(greeted.untrustedProxy()));
                 return;
             }
-            boolean isUnknown = !next.sent.snapshots().isEmpty() && next.policy().readsBack();
-            next.identify(greeted.seen(), isUnknown ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY, null);
+            boolean isUnknown =
+                    !next.sent.snapshots().isEmpty() && next.policy().readsBack();
+            next.identify(
+                    greeted.seen(),
+                    isUnknown ? DeviceRecognition.Answer.UNKNOWN : DeviceRecognition.Answer.SAME_OR_EMPTY,
+                    null);
         }
         boolean isComparable = next.sent.unconfirmed().isEmpty()
                 && next.late.remembered().isEmpty()
@@ -253,7 +263,9 @@ final class RoundSteps {
                 || waiting.incomplete()
                 || !from.model().equals(intended.model())
                 || !next.late.due(now).isEmpty()) {
-            choose(new Goal(from == null ? next.sent.next(intended) : intended, waiting, false, known, now), polled.hasWork());
+            choose(
+                    new Goal(from == null ? next.sent.next(intended) : intended, waiting, false, known, now),
+                    polled.hasWork());
             return;
         }
         // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
@@ -296,7 +308,8 @@ final class RoundSteps {
             next.backlog = next.backlog.missed(asked); // or the rounds would stop where the steps do
         }
         if (chosen.hasEffects()) {
-            next.status.problem("the change has destructive effects, so this backend gets it when its commit is confirmed");
+            next.status.problem(
+                    "the change has destructive effects, so this backend gets it when its commit is confirmed");
             if (isPart) {
                 wake(); // a later transaction may undo it
             }
@@ -312,7 +325,9 @@ final class RoundSteps {
 
     private void planned(Attempt attempt) {
         Plan plan = attempt.plan();
-        if (plan.restoration().hasImport() || !plan.restoration().drifted().isEmpty() || !plan.leftBehind().isEmpty()) {
+        if (plan.restoration().hasImport()
+                || !plan.restoration().drifted().isEmpty()
+                || !plan.leftBehind().isEmpty()) {
             next.comparisons.forgetCoverage();
         }
         next.run(new Command.Save(attempt));
@@ -326,11 +341,17 @@ final class RoundSteps {
         }
         Goal goal = attempt.goal();
         Instant deadline = attempt.deadline();
-        if (attempt.timer() != null && deadline == null && goal.waiting().requester() == null && attempt.hasTimedChange()) {
+        if (attempt.timer() != null
+                && deadline == null
+                && goal.waiting().requester() == null
+                && attempt.hasTimedChange()) {
             if (goal.to().revision().equals(probed)) {
-                refuse(new Refusal(goal, attempt, new BackendRefusedException(
-                        "the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift "
-                                + goal.to().target() + " --correct'")));
+                refuse(new Refusal(
+                        goal,
+                        attempt,
+                        new BackendRefusedException(
+                                "the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift "
+                                        + goal.to().target() + " --correct'")));
                 return;
             }
             deadline = goal.now().plus(next.settings.requestTimeout().multipliedBy(4));
@@ -370,7 +391,8 @@ final class RoundSteps {
 
     private void provisionalRecorded(Provisional commit) {
         Revision revision = commit.attempt().to().revision();
-        next.status.applied(revision, Verdict.of(commit.attempt(), commit.evidence(), doubt), next.late.threaten(revision));
+        next.status.applied(
+                revision, Verdict.of(commit.attempt(), commit.evidence(), doubt), next.late.threaten(revision));
         end(commit.attempt().goal().now(), CONFIRMATION_POLL);
     }
 
@@ -404,7 +426,10 @@ final class RoundSteps {
         boolean needsProof = suspect != null
                 && suspect.model().equals(attempt.to().model())
                 && (!next.sent.isConfirmed(suspect) || attempt.isImport(next.settings.id()));
-        next.run(needsProof ? new Command.Verify(attempt, evidence, requireNonNull(suspect)) : new Command.Note(attempt, evidence));
+        next.run(
+                needsProof
+                        ? new Command.Verify(attempt, evidence, requireNonNull(suspect))
+                        : new Command.Note(attempt, evidence));
     }
 
     /** A hold is stored before the change counts as confirmed. The result is recorded after that, so that the next dry run builds on it. */
@@ -421,7 +446,8 @@ final class RoundSteps {
         suspect = session.traits().isDevice() && !attempt.plan().corrected().isEmpty() ? attempt.to() : null;
         probed = null;
         withoutOldValues = null;
-        next.run(new Command.RecordResults(noted, ofParts == null ? noted.evidence() : ofParts.and(noted.evidence()), isRepeated));
+        next.run(new Command.RecordResults(
+                noted, ofParts == null ? noted.evidence() : ofParts.and(noted.evidence()), isRepeated));
     }
 
     private void recorded(Command.RecordResults command, boolean isComplete) {
@@ -454,14 +480,19 @@ final class RoundSteps {
             case Command.MakePlan plan -> refuse(new Refusal(plan.goal(), null, cause));
             case Command.Save(Attempt attempt) -> refuse(new Refusal(attempt.goal(), attempt, cause));
             case Command.Write write -> {
-                if (!cause.isPartial() && session.traits().isDevice() && next.policy().readsBack()) {
+                if (!cause.isPartial()
+                        && session.traits().isDevice()
+                        && next.policy().readsBack()) {
                     next.run(new Command.ReadRefused(write, cause, true));
                 } else {
-                    next.changeSent(cause.isPartial() ? next.sent : write.before()); // an earlier try of the revision stays
+                    next.changeSent(
+                            cause.isPartial() ? next.sent : write.before()); // an earlier try of the revision stays
                     refuse(new Refusal(write.attempt().goal(), write.attempt(), cause));
                 }
             }
-            default -> throw new IllegalStateException("nothing refuses " + command.getClass().getSimpleName(), cause);
+            default ->
+                throw new IllegalStateException(
+                        "nothing refuses " + command.getClass().getSimpleName(), cause);
         }
     }
 
@@ -491,7 +522,9 @@ final class RoundSteps {
     private void isolated(Refusal refusal, boolean isSetAside) {
         if (!isSetAside) {
             Attempt attempt = refusal.attempt();
-            boolean triesLess = withoutOldValues == null && attempt != null && attempt.oldValuesBlockLaterChange(next.settings.id());
+            boolean triesLess = withoutOldValues == null
+                    && attempt != null
+                    && attempt.oldValuesBlockLaterChange(next.settings.id());
             withoutOldValues = triesLess ? refusal.goal().to().revision() : null;
         }
         next.run(new Command.RecordRefusal(refusal, !isSetAside && withoutOldValues == null));
@@ -512,7 +545,9 @@ final class RoundSteps {
         known = known.refused();
         next.status.refused(refusal.reason());
         if (doubt != null && !doubt.equals(Verdict.UNWRITTEN)) {
-            next.comparisons.request(Watch.Due.CHECK); // a device that has lost its configuration may refuse a difference for that reason
+            next.comparisons.request(
+                    Watch.Due
+                            .CHECK); // a device that has lost its configuration may refuse a difference for that reason
         }
         if (recorded.hasMore()) {
             wake();
@@ -524,7 +559,10 @@ final class RoundSteps {
     private void writeFailed(Event.WriteFailed failed) {
         Attempt attempt = failed.write().attempt();
         if (failed.failure().isReset() && session.traits().isDevice()) {
-            reset(failed.write(), "the device resets the call without an answer: " + failed.failure().getMessage());
+            reset(
+                    failed.write(),
+                    "the device resets the call without an answer: "
+                            + failed.failure().getMessage());
             return;
         }
         boolean isTimed = failed.write().deadline() != null;

@@ -2,7 +2,6 @@ package dev.trimtab.southbound.loop;
 
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.state.ShownState;
 import dev.trimtab.southbound.state.SystemHealth;
@@ -43,7 +42,20 @@ public record Status(
         long rounds,
         List<SystemHealth> systems) {
     static final Status INITIAL = new Status(
-            Phase.PENDING, false, false, null, "", new Revisions(null, Revision.NONE, null), null, 0, false, null, Instant.MIN, null, 0, List.of());
+            Phase.PENDING,
+            false,
+            false,
+            null,
+            "",
+            new Revisions(null, Revision.NONE, null),
+            null,
+            0,
+            false,
+            null,
+            Instant.MIN,
+            null,
+            0,
+            List.of());
 
     private static final int NAMED_MAX = 5;
 
@@ -57,7 +69,10 @@ public record Status(
     }
 
     /** The revisions that the last round has seen, that was committed last, and that the backend confirmed last. */
-    public record Revisions(@Nullable Revision intended, Revision committed, @Nullable Revision applied) {
+    public record Revisions(
+            @Nullable Revision intended,
+            Revision committed,
+            @Nullable Revision applied) {
         private boolean isBehind() {
             return (applied == null ? Revision.NONE : applied).compareTo(committed) < 0;
         }

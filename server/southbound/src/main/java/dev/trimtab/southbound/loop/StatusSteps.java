@@ -2,7 +2,6 @@ package dev.trimtab.southbound.loop;
 
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.loop.Status.Phase;
-import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.Observed.Unknown;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.ShownState;
@@ -15,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Makes the next {@link Status} in one step. */
 final class StatusSteps {
     private static final Unknown LATE_SET = new Unknown(
-            Cause.UNCOMPARED, "an earlier Set got no answer and may still arrive; if it does, what it touched is sent again");
+            Cause.UNCOMPARED,
+            "an earlier Set got no answer and may still arrive; if it does, what it touched is sent again");
 
     private final Instant now;
 
@@ -54,7 +54,20 @@ final class StatusSteps {
 
     Status get() {
         return new Status(
-                phase, isConnected, isFailing, error, phase == Phase.PENDING ? progress : "", revisions, doubt, doubts, awaitsLateSet, comparison, differed, contact, rounds, systems);
+                phase,
+                isConnected,
+                isFailing,
+                error,
+                phase == Phase.PENDING ? progress : "",
+                revisions,
+                doubt,
+                doubts,
+                awaitsLateSet,
+                comparison,
+                differed,
+                contact,
+                rounds,
+                systems);
     }
 
     void started() {

@@ -28,8 +28,8 @@ sealed interface Verdict {
             new Observed.Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
 
     /** The doubt in a new session whose first round sends the whole configuration. That write ends it. */
-    Observed.Unknown UNWRITTEN =
-            new Observed.Unknown(Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
+    Observed.Unknown UNWRITTEN = new Observed.Unknown(
+            Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
 
     /**
      * Judges a confirmed attempt.
@@ -45,13 +45,18 @@ sealed interface Verdict {
             return new Doubt(Observed.Unknown.UNCOMPARED);
         }
         boolean isWritten = !plan.change().isEmpty();
-        if (earlier != null && !(earlier.equals(UNWRITTEN) && isWritten && plan.restoration().route().isWhole())) {
+        if (earlier != null
+                && !(earlier.equals(UNWRITTEN)
+                        && isWritten
+                        && plan.restoration().route().isWhole())) {
             return new Doubt(earlier.equals(UNWRITTEN) && isWritten ? RECONNECTED : earlier);
         }
         if (!isWritten && attempt.goal().known().applied() == null) {
             return new Doubt(UNWRITTEN);
         }
-        if (!plan.isWhole() && plan.from().stream().anyMatch(one -> !one.model().equals(plan.to().model()))) {
+        if (!plan.isWhole()
+                && plan.from().stream()
+                        .anyMatch(one -> !one.model().equals(plan.to().model()))) {
             return new Doubt(RECONNECTED); // it got only what its migration changes
         }
         if (evidence.status() == TargetResult.Status.APPLIED && !leavesDrift(plan)) {

@@ -63,7 +63,8 @@ public record Watch(@Nullable Run running, Due due, long ended, int failures, Fi
                 Due.NONE,
                 0,
                 0,
-                new Findings(Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
+                new Findings(
+                        Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
                 new Response(null, Instant.MIN, false, false));
     }
 }

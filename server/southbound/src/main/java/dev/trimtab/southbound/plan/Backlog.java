@@ -137,7 +137,9 @@ public record Backlog(
 
     /** The paths of the changes up to a revision are unknown. */
     public Backlog missed(Revision last) {
-        return forgotten != null && forgotten.compareTo(last) >= 0 ? this : new Backlog(steps, newest, last, taken, later);
+        return forgotten != null && forgotten.compareTo(last) >= 0
+                ? this
+                : new Backlog(steps, newest, last, taken, later);
     }
 
     /** Requests that the backend gets the whole configuration. The user is null for the drift policy. */
@@ -162,7 +164,12 @@ public record Backlog(
     public Backlog refused() {
         return taken == null || taken.requester == null
                 ? this
-                : new Backlog(steps, newest, forgotten, new Request(taken.requester, taken.isForced, taken.isLast, true), later);
+                : new Backlog(
+                        steps,
+                        newest,
+                        forgotten,
+                        new Request(taken.requester, taken.isForced, taken.isLast, true),
+                        later);
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */
@@ -172,7 +179,9 @@ public record Backlog(
 
     /** Drops every change up to a confirmed revision, and the request that the round has taken. */
     public Backlog confirmed(Revision revision) {
-        List<Step> rest = steps.stream().filter(step -> step.revision().compareTo(revision) > 0).toList();
+        List<Step> rest = steps.stream()
+                .filter(step -> step.revision().compareTo(revision) > 0)
+                .toList();
         boolean isStillForgotten = forgotten != null && forgotten.compareTo(revision) > 0;
         return new Backlog(rest, rest.isEmpty() ? null : newest, isStillForgotten ? forgotten : null, null, later);
     }

@@ -34,14 +34,16 @@ public record LateSets(List<Late> sets) {
     public record Late(TargetSnapshot sent, List<Path> deletes, Instant due, boolean isRepaired) {}
 
     public LateSets add(TargetSnapshot sent, BackendChange change, Instant due) {
-        NavigableMap<Revision, Late> all = new TreeMap<>(Maps.uniqueIndex(sets, late -> late.sent().revision()));
+        NavigableMap<Revision, Late> all =
+                new TreeMap<>(Maps.uniqueIndex(sets, late -> late.sent().revision()));
         List<Path> deletes = Stream.concat(
                         Stream.ofNullable(all.get(sent.revision())).flatMap(earlier -> earlier.deletes().stream()),
                         change.removals())
                 .distinct()
                 .toList();
         all.put(sent.revision(), new Late(sent, deletes, due, false));
-        return new LateSets(all.values().stream().skip(Math.max(0, all.size() - COUNT_MAX)).toList());
+        return new LateSets(
+                all.values().stream().skip(Math.max(0, all.size() - COUNT_MAX)).toList());
     }
 
     /** Forgets the Sets that were repaired long ago. */
@@ -59,7 +61,9 @@ public record LateSets(List<Late> sets) {
     }
 
     List<Request> requests() {
-        return sets.stream().map(late -> new Request(late.sent(), late.deletes())).toList();
+        return sets.stream()
+                .map(late -> new Request(late.sent(), late.deletes()))
+                .toList();
     }
 
     /** The Sets that are due for repair. */
@@ -69,7 +73,8 @@ public record LateSets(List<Late> sets) {
 
     /** The backend has confirmed a change that repairs all that were due at {@code planned}. */
     public LateSets repaired(Instant planned) {
-        return map(late -> late.due().isAfter(planned) ? late : new Late(late.sent(), late.deletes(), late.due(), true));
+        return map(
+                late -> late.due().isAfter(planned) ? late : new Late(late.sent(), late.deletes(), late.due(), true));
     }
 
     /** Takes nodes out that the server has given up, so that no repair deletes them. */

@@ -94,7 +94,8 @@ public record SentRevisions(
         TargetSnapshot original = byRevision.get(revision);
         return original == null || originals.containsKey(revision)
                 ? this
-                : new SentRevisions(with(byRevision, got.apply(original)), with(originals, original), confirmedRevision);
+                : new SentRevisions(
+                        with(byRevision, got.apply(original)), with(originals, original), confirmedRevision);
     }
 
     /** Adds a configuration that is about to be sent. Of a revision that the backend gets altered, the first try stays. */
@@ -115,7 +116,8 @@ public record SentRevisions(
 
     /** Adds a configuration that a device has refused, with only the places at which it has carried that out all the same. */
     public SentRevisions sendingPart(TargetSnapshot refused, List<Path> written) {
-        TargetSnapshot base = byRevision.isEmpty() ? Nodes.empty(refused) : snapshots().getLast();
+        TargetSnapshot base =
+                byRevision.isEmpty() ? Nodes.empty(refused) : snapshots().getLast();
         if (isConfirmed(refused) || !base.model().equals(refused.model())) {
             return sending(refused);
         }
@@ -145,7 +147,8 @@ public record SentRevisions(
                 confirmedRevision);
     }
 
-    private static ImmutableSortedMap<Revision, TargetSnapshot> with(Map<Revision, TargetSnapshot> some, TargetSnapshot one) {
+    private static ImmutableSortedMap<Revision, TargetSnapshot> with(
+            Map<Revision, TargetSnapshot> some, TargetSnapshot one) {
         Map<Revision, TargetSnapshot> all = new TreeMap<>(some);
         all.put(one.revision(), one);
         return ImmutableSortedMap.copyOf(all);

@@ -75,7 +75,9 @@ public final class SentRevisionsByBackend {
     public synchronized Collection<TargetSnapshot> all() {
         Map<Map.Entry<TargetId, Revision>, TargetSnapshot> all = new LinkedHashMap<>();
         Stream.concat(
-                        held.values().stream().map(SentLease::sent).flatMap(one -> one.snapshots().stream().map(one::original)),
+                        held.values().stream()
+                                .map(SentLease::sent)
+                                .flatMap(one -> one.snapshots().stream().map(one::original)),
                         replayed.values().stream().flatMap(found -> found.values().stream()))
                 .forEach(snapshot -> all.putIfAbsent(Map.entry(snapshot.target(), snapshot.revision()), snapshot));
         return List.copyOf(all.values());
@@ -90,6 +92,8 @@ public final class SentRevisionsByBackend {
 
     private SentRevisions stored(BackendId backend) {
         Map<Revision, TargetSnapshot> found = replayed.remove(backend);
-        return SentRevisions.of(found == null ? Set.of() : found.values(), store.applied(backend).map(TargetResult::revision).orElse(null));
+        return SentRevisions.of(
+                found == null ? Set.of() : found.values(),
+                store.applied(backend).map(TargetResult::revision).orElse(null));
     }
 }

@@ -56,7 +56,8 @@ public final class ComparisonCommands implements Controller {
     /** The turn is that of the rounds, which covers the comparison of a held backend. */
     public record Services(Adoption adoption, PeriodicImport imports, Corrections corrections, Pacer.Turn turn) {}
 
-    public ComparisonCommands(Runner runner, Runner.Lane<Command.OfComparison> lane, Drivers drivers, Services services) {
+    public ComparisonCommands(
+            Runner runner, Runner.Lane<Command.OfComparison> lane, Drivers drivers, Services services) {
         this.runner = runner;
         this.lane = lane;
         this.context = drivers.parts().context();
@@ -152,16 +153,21 @@ public final class ComparisonCommands implements Controller {
                     .addKeyValue("differences", found.differences().count())
                     .log("the backend differs from its configuration");
         }
-        return check.covering(found -> lastComparison.coverage(given, found, context.policy().isExclusive()));
+        return check.covering(
+                found -> lastComparison.coverage(given, found, context.policy().isExclusive()));
     }
 
     /** A change that waited at the time of a backup may have been undone since. */
     private Event.Check compareHeld(TargetSnapshot confirmed, TargetSnapshot intended) {
-        boolean hasUnsent = !runner.state().hold().unsentInBackup(context.log(), confirmed, intended).isEmpty();
+        boolean hasUnsent = !runner.state()
+                .hold()
+                .unsentInBackup(context.log(), confirmed, intended)
+                .isEmpty();
         Event.Check check = Event.Check.of(() -> drivers.get().check(hasUnsent ? intended : confirmed, true, null));
         return hasUnsent && check.observed() instanceof Observed.Compared found
                 ? new Event.Check(
-                        found.with(stillThere(Route.between(List.of(confirmed), intended).removed(), confirmed)),
+                        found.with(stillThere(
+                                Route.between(List.of(confirmed), intended).removed(), confirmed)),
                         check.who(),
                         Coverage.NONE)
                 : check;
@@ -209,7 +215,8 @@ public final class ComparisonCommands implements Controller {
         if (systems != null
                 && given != null
                 && backend.session() != 0
-                && Observed.of(() -> ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
+                && Observed.of(() ->
+                                ReportedDrift.of(context, given, new Systems.Findings(systems.takeCorrections(), "")))
                         instanceof Observed.Compared done) {
             services.corrections()
                     .record(
@@ -217,7 +224,8 @@ public final class ComparisonCommands implements Controller {
                             given.model(),
                             done.correctable(Correction.FORCED),
                             null,
-                            new HashedLeaves(backend.habits(), context.connection().drift()));
+                            new HashedLeaves(
+                                    backend.habits(), context.connection().drift()));
         }
     }
 
@@ -228,7 +236,8 @@ public final class ComparisonCommands implements Controller {
         } catch (FailureException e) {
             return e.failure() instanceof Failure.Conflict
                     ? "" // somebody was faster, and the next comparison sees that
-                    : "what the backend has cannot be taken over: " + e.failure().message();
+                    : "what the backend has cannot be taken over: "
+                            + e.failure().message();
         }
     }
 }

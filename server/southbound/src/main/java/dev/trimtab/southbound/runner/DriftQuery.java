@@ -24,8 +24,9 @@ public record DriftQuery(Runner runner, Drivers drivers) {
         Backend backend = drivers.parts().backend();
         BackendState state = runner.state();
         boolean hasRefused = state.status().hasRefused();
-        Optional<String> troubled =
-                state.status().troubledSystems(context.id().target()).filter(_ -> !state.hold().isOn());
+        Optional<String> troubled = state.status()
+                .troubledSystems(context.id().target())
+                .filter(_ -> !state.hold().isOn());
         if (backend.systems().isEmpty() || (!hasRefused && (troubled.isEmpty() || backend.session() == 0))) {
             return look();
         }

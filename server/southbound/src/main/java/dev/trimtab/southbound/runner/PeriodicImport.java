@@ -92,21 +92,26 @@ public final class PeriodicImport {
         boolean hasLostMost = !edits.isEmpty() && ImportPlan.isMost(found.deleted(stored), stored);
         String problem = "";
         if (hasLostMost) {
-            problem = "the device shows less than half of its last import, so that is kept. If this is right, run 'trimtab drift "
-                    + stored.target() + " --adopt'";
+            problem =
+                    "the device shows less than half of its last import, so that is kept. If this is right, run 'trimtab drift "
+                            + stored.target() + " --adopt'";
         } else if (!edits.isEmpty() && commits) {
             try {
                 shown = commit(stored, found).orElse(null);
                 edits = List.of();
             } catch (FailureException e) {
-                problem = "what the device has cannot be imported: " + e.failure().message();
+                problem =
+                        "what the device has cannot be imported: " + e.failure().message();
             }
         }
         return new Event.DeviceRead(
                 Observed.Compared.of(edits, List.of(), stale, hasLostMost),
                 shown,
                 leftOut,
-                Coverage.of(stored.model(), Stream.of(Path.ROOT), Stream.concat(leftOut.stream(), edits.stream().map(Edit::path))),
+                Coverage.of(
+                        stored.model(),
+                        Stream.of(Path.ROOT),
+                        Stream.concat(leftOut.stream(), edits.stream().map(Edit::path))),
                 problem);
     }
 

@@ -74,7 +74,8 @@ public final class RoundCommands {
         try {
             for (var next = lane.take(); next.isPresent(); next = lane.take()) {
                 lane.answer(result(next.get()));
-                if (runner.state().isResting() && (backend.session() != 0 || !backend.problem().isEmpty())) {
+                if (runner.state().isResting()
+                        && (backend.session() != 0 || !backend.problem().isEmpty())) {
                     progress.turn().end();
                 }
             }
@@ -131,12 +132,15 @@ public final class RoundCommands {
                 device.timer().extend(TimedCommits.timeLeft(context.clock().instant(), deadline));
                 yield new Event.CommitExtended();
             }
-            case Command.CancelCommit(Revision revision) -> new Event.CommitCancelled(revision, device.timer().cancel());
+            case Command.CancelCommit(Revision revision) ->
+                new Event.CommitCancelled(revision, device.timer().cancel());
             case Command.Note note -> driver.note(note.attempt(), note.evidence());
             case Command.AwaitStore(Event.OfRound then) -> then;
             case Command.RecordResults results -> {
                 boolean isComplete = driver.record(results);
-                audit(results.noted().attempt(), driver.corrected(results.noted().attempt(), null));
+                audit(
+                        results.noted().attempt(),
+                        driver.corrected(results.noted().attempt(), null));
                 progress.onConfirmed().run();
                 yield new Event.Recorded(results, isComplete);
             }
@@ -175,7 +179,9 @@ public final class RoundCommands {
                 now,
                 drivers.traits(),
                 driver.hasWork(now),
-                provisional == null ? null : TimedCommits.deadline(context.marks(), provisional).orElse(null));
+                provisional == null
+                        ? null
+                        : TimedCommits.deadline(context.marks(), provisional).orElse(null));
     }
 
     private Event.OfRound record(Command.RecordRefusal command) throws InterruptedException {

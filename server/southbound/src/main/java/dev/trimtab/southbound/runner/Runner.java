@@ -107,7 +107,8 @@ public final class Runner {
                 if (isIdle) {
                     store();
                 }
-            } catch (FailureException | InterruptedException e) { // the next command tries again, and reports the failure
+            } catch (FailureException
+                    | InterruptedException e) { // the next command tries again, and reports the failure
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }

@@ -28,13 +28,16 @@ public record StoreCommands(BackendId id, Holds holds, TrustedDevice trusted, Re
     void carryOut(Command.Store command, @Nullable SentLease lease) throws InterruptedException {
         switch (command) {
             case Command.StoreHold(HoldRecord before, HoldRecord after) -> holds.store(id, before, after);
-            case Command.StoreTrusted(List<String> serials, List<Edit> differences) -> trusted.note(serials, differences);
+            case Command.StoreTrusted(List<String> serials, List<Edit> differences) ->
+                trusted.note(serials, differences);
             case Command.ForgetTrusted() -> trusted.forget();
-            case Command.StoreRevisions(Set<Revision> revisions) -> requireNonNull(lease).store(revisions);
+            case Command.StoreRevisions(Set<Revision> revisions) ->
+                requireNonNull(lease).store(revisions);
             case Command.StoreLostSession(List<TargetSnapshot> unconfirmed) ->
                 results.add(unconfirmed.stream()
                         .filter(this::isProvisional)
-                        .map(sent -> result(sent, TargetResult.Status.NOT_VERIFIED, LOST).isolated())
+                        .map(sent -> result(sent, TargetResult.Status.NOT_VERIFIED, LOST)
+                                .isolated())
                         .toList());
             case Command.StoreObserved(TargetSnapshot found) -> {
                 if (requireNonNull(lease).isOurs() && found.transaction() > 0) {

@@ -161,7 +161,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
                         && ManagementPolicy.of(one.connection()).correctsDrift()
                         && !one.hold().isOn())
                 .map(BackendController::status)
-.map(status -> status.phase() == Status.Phase.PENDING ? -1 : status.rounds())
+                .map(status -> status.phase() == Status.Phase.PENDING ? -1 : status.rounds())
                 .toList();
     }
 
@@ -282,8 +282,8 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         TargetSnapshot now = reads.read(principal, Action.READ, target).view().snapshot();
         source.filter(BackendController::isDevice).ifPresent(one -> one.noteImport(now, paths));
         backends.of(target).stream()
-.filter(one -> one.backend().flatMap(Backend::inspection).isPresent())
-.forEach(one -> one.submit(new Event.ImportedFromAdapter()));
+                .filter(one -> one.backend().flatMap(Backend::inspection).isPresent())
+                .forEach(one -> one.submit(new Event.ImportedFromAdapter()));
         return result;
     }
 

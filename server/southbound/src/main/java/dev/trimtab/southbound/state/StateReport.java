@@ -99,7 +99,8 @@ public final class StateReport {
         Optional.ofNullable(shown.contact()).ifPresent(time -> leaves.put("last-contact", time.toString()));
         ShownState.Comparison last = shown.comparison();
         if (last != null) {
-            Map<String, Object> drift = new TreeMap<>(Map.of("checked", last.checked().toString(), "differences", last.differences()));
+            Map<String, Object> drift =
+                    new TreeMap<>(Map.of("checked", last.checked().toString(), "differences", last.differences()));
             if (last.additions() > 0) {
                 drift.put("additions", last.additions());
             }

@@ -163,7 +163,8 @@ final class CheckLine implements Backend {
 
         /** A commit that is refused is cancelled, and one without an answer ends the session. */
         @Override
-        public void set(BackendChange change, Duration within) throws BackendRefusedException, BackendUnavailableException {
+        public void set(BackendChange change, Duration within)
+                throws BackendRefusedException, BackendUnavailableException {
             lock();
             rollback = values();
             holder = Holder.ALIVE;

@@ -174,7 +174,8 @@ final class CheckRunner {
 
     /** Takes one comparison to its end. One that does not get its turn finds no connection. */
     private void compare(boolean getsTurn) {
-        for (long ended = state.watch().ended(); comparison != null && state.watch().ended() == ended; ) {
+        for (long ended = state.watch().ended();
+                comparison != null && state.watch().ended() == ended; ) {
             Command.OfComparison next = comparison;
             comparison = null;
             step(carryOut(next, getsTurn));
@@ -213,7 +214,8 @@ final class CheckRunner {
     }
 
     private DeviceCalls.Suspects suspects() {
-        return new DeviceCalls.Suspects(state.hold(), _ -> new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
+        return new DeviceCalls.Suspects(
+                state.hold(), _ -> new DeviceRecognition.Others(() -> Stream.of(neighbour), _ -> true));
     }
 
     private Event result(Command.OfRound command) {
@@ -245,12 +247,15 @@ final class CheckRunner {
             case Command.Choose(Goal goal) -> {
                 Attempt.Timer timer = timer(goal);
                 var rolledBack = calls().rolledBack(store.cancelled::contains, goal.to());
-                yield new Event.Chosen(
-                        goal, goal, null, rolledBack, timer == null ? null : timer.deadline(), false);
+                yield new Event.Chosen(goal, goal, null, rolledBack, timer == null ? null : timer.deadline(), false);
             }
-            case Command.MakePlan plan -> new Event.Planned(calls().plan(plan, changes(plan.goal()), timer(plan.goal())));
+            case Command.MakePlan plan ->
+                new Event.Planned(calls().plan(plan, changes(plan.goal()), timer(plan.goal())));
             case Command.Save(Attempt attempt) -> {
-                ChangeSender.save(attempt.plan(), records, one -> store.saved.put(one.change().revision(), one.nodes()));
+                ChangeSender.save(
+                        attempt.plan(),
+                        records,
+                        one -> store.saved.put(one.change().revision(), one.nodes()));
                 yield new Event.Saved(attempt);
             }
             case Command.Write write -> {
@@ -264,9 +269,15 @@ final class CheckRunner {
                 yield new Event.CommitKept(commit);
             }
             case Command.ExtendCommit _ -> new Event.CommitExtended();
-            case Command.CancelCommit(Revision revision) -> new Event.CommitCancelled(revision, line.timer(timed).cancel());
+            case Command.CancelCommit(Revision revision) ->
+                new Event.CommitCancelled(revision, line.timer(timed).cancel());
             case Command.Note(Attempt attempt, Evidence evidence) ->
-                new Event.Noted(attempt, evidence, List.of(), calls().note(attempt, evidence).orElse(null), "");
+                new Event.Noted(
+                        attempt,
+                        evidence,
+                        List.of(),
+                        calls().note(attempt, evidence).orElse(null),
+                        "");
             case Command.AwaitStore(Event.OfRound then) -> then;
             case Command.RecordResults results -> {
                 store.confirmed(results.noted().attempt().to().revision());
@@ -279,7 +290,8 @@ final class CheckRunner {
             }
             case Command.Isolate(Refusal refusal) -> new Event.Isolated(refusal, false);
             case Command.RecordRefusal refused -> {
-                statements.addAll(Statement.of(Statement.Source.AUDIT, refused.refusal().corrected()));
+                statements.addAll(
+                        Statement.of(Statement.Source.AUDIT, refused.refusal().corrected()));
                 if (refused.stands()) {
                     status = "refused";
                     message = refused.refusal().reason();
@@ -295,7 +307,9 @@ final class CheckRunner {
     }
 
     private Attempt.@Nullable Timer timer(Goal goal) {
-        return line.rollbackTimer().isEmpty() ? null : new Attempt.Timer(store.deadline(goal.to().revision()));
+        return line.rollbackTimer().isEmpty()
+                ? null
+                : new Attempt.Timer(store.deadline(goal.to().revision()));
     }
 
     private List<LoggedChange> changes(Goal goal) {
@@ -316,7 +330,8 @@ final class CheckRunner {
 
     private Event carryOut(Command.OfComparison command, boolean getsTurn) {
         return switch (command) {
-            case Command.BeginComparison() -> new Event.ComparisonBegun(store.intended(), getsTurn ? line.session() : 0);
+            case Command.BeginComparison() ->
+                new Event.ComparisonBegun(store.intended(), getsTurn ? line.session() : 0);
             case Command.Compare(TargetSnapshot given, TargetSnapshot intended) ->
                 new Event.Compared(intended, calls().check(given, false, null, suspects()), Traits.DEVICE);
             case Command.CompareHeld(TargetSnapshot confirmed, TargetSnapshot intended) ->
@@ -336,7 +351,10 @@ final class CheckRunner {
         store.log.add(next);
         LoggedChange change = next.change();
         return new Event.Committed(
-                new Backlog.Step(change.revision(), change.transaction(), change.edits().stream().map(Edit::path).toList()),
+                new Backlog.Step(
+                        change.revision(),
+                        change.transaction(),
+                        change.edits().stream().map(Edit::path).toList()),
                 next.snapshot());
     }
 
@@ -351,16 +369,28 @@ final class CheckRunner {
                 line.key(),
                 store.records.key() + records.imports().paths() + store.hold + (store.deadline != null),
                 store.version(requireNonNull(store.applied)).key(),
-                isSettled ? "" : store.sent + " " + state.sent().snapshots().stream().map(Configurations::values).toList() + store.applied + store.historyKey(),
+                isSettled
+                        ? ""
+                        : store.sent + " "
+                                + state.sent().snapshots().stream()
+                                        .map(Configurations::values)
+                                        .toList() + store.applied + store.historyKey(),
                 state.late().sets().stream()
-                        .map(late -> Configurations.values(late.sent()) + " " + late.deletes() + late.due().isAfter(now) + late.isRepaired() + state.sent().isConfirmed(late.sent()))
+                        .map(late -> Configurations.values(late.sent()) + " " + late.deletes()
+                                + late.due().isAfter(now) + late.isRepaired()
+                                + state.sent().isConfirmed(late.sent()))
                         .toList()
                         .toString(),
                 state.backlog().taken() + " " + state.backlog().later() + hasRoundTimer,
                 (known.applied() == null) + " " + known.isBehindBacklog() + known.hasRefused() + delivery.doubt(),
-                delivery.session().isGreeted() + " " + (delivery.session().number() == line.session()) + (delivery.provisional() != null) + (delivery.withoutOldValues() != null) + (delivery.probed() != null),
- delivery.suspect() == null ? "" : Configurations.values(delivery.suspect()).toString(),
+                delivery.session().isGreeted() + " " + (delivery.session().number() == line.session())
+                        + (delivery.provisional() != null) + (delivery.withoutOldValues() != null)
+                        + (delivery.probed() != null),
+                delivery.suspect() == null
+                        ? ""
+                        : Configurations.values(delivery.suspect()).toString(),
                 state.hold().asked().answer().kind().name(),
-                shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now) + (shown.hasRefused() ? shown.error() : ""));
+                shown.phase() + " " + shown.awaitsLateSet() + shown.differed().equals(now)
+                        + (shown.hasRefused() ? shown.error() : ""));
     }
 }

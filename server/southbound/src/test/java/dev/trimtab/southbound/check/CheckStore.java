@@ -79,7 +79,8 @@ final class CheckStore implements BackendHistory {
     }
 
     SentRevisions sentRevisions() {
-        return SentRevisions.of(sent.stream().map(one -> version(one).snapshot()).toList(), applied);
+        return SentRevisions.of(
+                sent.stream().map(one -> version(one).snapshot()).toList(), applied);
     }
 
     /** As the server's store does, a result drops the older revisions. */
@@ -91,13 +92,17 @@ final class CheckStore implements BackendHistory {
 
     /** As {@link TimedCommits#deadline}. */
     @Nullable Instant deadline(Revision revision) {
-        return cancelled.contains(revision) ? Instant.EPOCH : revision.equals(intended().revision()) ? deadline : null;
+        return cancelled.contains(revision)
+                ? Instant.EPOCH
+                : revision.equals(intended().revision()) ? deadline : null;
     }
 
     String historyKey() {
         return differed + "" + cancelled
                 + log.stream()
-                        .map(one -> one.key() + one.change().lineage().text() + saved.get(one.snapshot().revision()))
+                        .map(one -> one.key()
+                                + one.change().lineage().text()
+                                + saved.get(one.snapshot().revision()))
                         .collect(Collectors.joining());
     }
 
@@ -110,7 +115,10 @@ final class CheckStore implements BackendHistory {
 
     @Override
     public List<LoggedChange> after(TargetSnapshot configuration) {
-        return log.stream().skip(configuration.revision().value() + 1).map(Version::change).toList();
+        return log.stream()
+                .skip(configuration.revision().value() + 1)
+                .map(Version::change)
+                .toList();
     }
 
     @Override

@@ -205,7 +205,14 @@ final class Explorer {
     Optional<World> next(World from, Step step) {
         return unjudged(from, step).map(next -> {
             Judge.judgeOtherDevice(shape, next.server().otherDevice(), next.scene());
-            next.judge().judge(step, from.scene(), next.told(), next.scene(), from.server().lasting(), next.server().lasting());
+            next.judge()
+                    .judge(
+                            step,
+                            from.scene(),
+                            next.told(),
+                            next.scene(),
+                            from.server().lasting(),
+                            next.server().lasting());
             return new World(
                     next.server(),
                     next.judge(),

@@ -131,7 +131,8 @@ final class SimulatedServer {
         if (step.kind() == Step.Kind.COLLEAGUE) {
             Values before = line.values();
             line.put(before.edited(step.argument()).hashed());
-            return Optional.of(told("", false)).filter(_ -> line.values().isValid() && !line.values().equals(before));
+            return Optional.of(told("", false))
+                    .filter(_ -> line.values().isValid() && !line.values().equals(before));
         }
         if (step.kind().isFault()) {
             boolean isFree = fault == null;
@@ -142,7 +143,9 @@ final class SimulatedServer {
         Optional<Told> told = carryOut(step);
         fault = null;
         isDuringCommit = (isDuringCommit || step.kind() == Step.Kind.TIMED)
-                && (runner.store.deadline != null || line.isLocked() || told.filter(Told::isConfirmed).isEmpty());
+                && (runner.store.deadline != null
+                        || line.isLocked()
+                        || told.filter(Told::isConfirmed).isEmpty());
         return told;
     }
 
@@ -150,7 +153,8 @@ final class SimulatedServer {
         BackendState state = runner.state();
         return switch (kind) {
             case CONFIRM, CANCEL, EXPIRE -> runner.store.deadline != null;
-            case CUT, DROP -> isDuringCommit && line.isLocked() && !line.isDead() && (kind == Step.Kind.CUT || fault == null);
+            case CUT, DROP ->
+                isDuringCommit && line.isLocked() && !line.isDead() && (kind == Step.Kind.CUT || fault == null);
             case TIMED ->
                 setting.readsExactly()
                         && !isDuringCommit
@@ -189,7 +193,8 @@ final class SimulatedServer {
             case CORRECT, FORCE -> correct(step.kind());
             case TIMED -> {
                 runner.store.deadline = runner.now().plus(Duration.ofDays(1));
-                yield Configurations.change(now, now.values().edited(step.argument()), TIMED).map(this::commit);
+                yield Configurations.change(now, now.values().edited(step.argument()), TIMED)
+                        .map(this::commit);
             }
             case CONFIRM -> {
                 runner.store.deadline = null;
@@ -216,7 +221,8 @@ final class SimulatedServer {
         if (hasExpired) {
             line.rollBack();
         }
-        return Configurations.change(timed, log.get(log.size() - 2).values(), Lineage.UNDO).flatMap(undo -> deliver(() -> add(undo)));
+        return Configurations.change(timed, log.get(log.size() - 2).values(), Lineage.UNDO)
+                .flatMap(undo -> deliver(() -> add(undo)));
     }
 
     private void restart() {
@@ -227,7 +233,11 @@ final class SimulatedServer {
     /** Both devices have one host key if the target manages its host name. Without either difference, nothing tells them apart. */
     private Optional<Told> exchange() {
         Values own = away;
-        boolean hasNewKey = own == null && !runner.store.version(requireNonNull(runner.store.applied)).values().has("/box/host");
+        boolean hasNewKey = own == null
+                && !runner.store
+                        .version(requireNonNull(runner.store.applied))
+                        .values()
+                        .has("/box/host");
         if (fault != null && !(fault == Step.Kind.FAILED_READ && hasNewKey)) {
             return Optional.empty();
         }
@@ -262,7 +272,8 @@ final class SimulatedServer {
     private List<BackendPreview> preview(TargetChange change) {
         try {
             var preview = new DevicePreview(planner(), change, now());
-            List<BackendPreview> all = isHeld() ? List.of(BackendPreview.unknown(ID, "held")) : preview.all(_ -> List.of());
+            List<BackendPreview> all =
+                    isHeld() ? List.of(BackendPreview.unknown(ID, "held")) : preview.all(_ -> List.of());
             preview.lines().forEach(one -> runner.statements.add(Statement.of(one)));
             return all;
         } catch (BackendRefusedException | BackendUnavailableException e) {
@@ -272,7 +283,8 @@ final class SimulatedServer {
 
     private Optional<Told> importAll() {
         try {
-            Optional<Told> told = takeOver(ImportPlan.of(discover(), now(), List.of()).operations(), Set.of(), "");
+            Optional<Told> told =
+                    takeOver(ImportPlan.of(discover(), now(), List.of()).operations(), Set.of(), "");
             planner().state().records().imports().add(now().revision(), List.of(Path.ROOT));
             return told;
         } catch (BackendRefusedException | BackendUnavailableException | FailureException e) {
@@ -282,16 +294,22 @@ final class SimulatedServer {
 
     private DeviceConfiguration discover() throws BackendRefusedException, BackendUnavailableException {
         DevicePlanner planner = planner();
-        return DeviceConfiguration.of(now(), planner.reads(), planner.state(), false).beside(Configurations.claims(now()), now());
+        return DeviceConfiguration.of(now(), planner.reads(), planner.state(), false)
+                .beside(Configurations.claims(now()), now());
     }
 
     private Optional<Told> adopt() {
         var reader = new CheckRunner(runner);
         reader.line.fault(fault);
         reader.look();
-        return reader.state().watch().findings().last().drift()
+        return reader.state()
+                .watch()
+                .findings()
+                .last()
+                .drift()
                 .filter(drift -> drift.count() > 0)
-                .flatMap(drift -> takeOver(drift.adoption(now(), drift.edits()), Set.of(), drift.notAdopted(now(), drift.edits())));
+                .flatMap(drift -> takeOver(
+                        drift.adoption(now(), drift.edits()), Set.of(), drift.notAdopted(now(), drift.edits())));
     }
 
     /** What the removal of any value and the move of a rule would import. */
@@ -307,7 +325,8 @@ final class SimulatedServer {
                 Path.parse("/box/rule[name=b]"),
                 new ListPosition(ListPosition.Insert.FIRST, "")));
         try {
-            MissingNodes.Found found = missing.at(discover(), runner.state().sent().snapshots());
+            MissingNodes.Found found =
+                    missing.at(discover(), runner.state().sent().snapshots());
             return isHeld() ? Optional.empty() : takeOver(found.operations(), found.merged(), "");
         } catch (BackendRefusedException | BackendUnavailableException | FailureException _) {
             return Optional.empty();
@@ -326,12 +345,16 @@ final class SimulatedServer {
         if (isForced && !setting.isExclusive()) {
             return Optional.empty();
         }
-        CorrectionPlan plan = CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld(), null), Instant.EPOCH, null);
+        CorrectionPlan plan =
+                CorrectionPlan.of(ID.name(), planner().observe(now(), isHeld(), null), Instant.EPOCH, null);
         if (plan.deletesMost() != isForced) {
             return Optional.of(Told.denied(plan.checked().reason())).filter(_ -> plan.deletesMost());
         }
-        plan.checked().drift().ifPresent(found -> runner.statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
-        return deliver(() -> runner.submit(new Event.CorrectionRequested(TestServer.ADMIN, false, isForced, runner.storedHold())));
+        plan.checked()
+                .drift()
+                .ifPresent(found -> runner.statements.addAll(Statement.of(Statement.Source.PLAN, found.edits())));
+        return deliver(() ->
+                runner.submit(new Event.CorrectionRequested(TestServer.ADMIN, false, isForced, runner.storedHold())));
     }
 
     /** The state after {@code trimtab drift}, when the device has no fault. The command adds its advice to drift. */
@@ -341,12 +364,16 @@ final class SimulatedServer {
         Status status = reader.state().status();
         // No comparison runs while a confirmed commit waits, and the command says so.
         boolean isSkipped = reader.state().delivery().provisional() != null;
-        if (status.phase() == Status.Phase.UNREACHABLE || line.isDead() || isSkipped || (isHeld() && !reader.state().hold().isOn())) {
+        if (status.phase() == Status.Phase.UNREACHABLE
+                || line.isDead()
+                || isSkipped
+                || (isHeld() && !reader.state().hold().isOn())) {
             return new Told.State("pending", ""); // the next round will tell
         }
         Observed.Unknown error = status.error();
         return new Told.State(
-                status.sync(), status.sync().equals("drifted") ? "--adopt or --correct" : error == null ? "" : error.reason());
+                status.sync(),
+                status.sync().equals("drifted") ? "--adopt or --correct" : error == null ? "" : error.reason());
     }
 
     private boolean isHeld() {

@@ -11,7 +11,8 @@ record UndoRules(Round round, Effect undone) {
         Values has = round.has();
         for (String node : undone.before().nodes()) {
             Values.entryAround(node)
-                    .filter(entry -> has.has(entry) && !had.has(entry) && !round.wanted().has(entry))
+                    .filter(entry ->
+                            has.has(entry) && !had.has(entry) && !round.wanted().has(entry))
                     .filter(_ -> !round.isUnread())
                     .ifPresent(_ -> require(has.has(node), "2 a part of an entry returns", node));
         }
@@ -30,7 +31,8 @@ record UndoRules(Round round, Effect undone) {
     private void judgeNode(String node) {
         boolean isOfService = round.step().kind() == Step.Kind.SERVICE;
         // A service saves only the values that it means to overwrite.
-        if (isUnverified() || (isOfService && (round.wanted().has(node) || (undone.isPartial() && !round.changes(node))))) {
+        if (isUnverified()
+                || (isOfService && (round.wanted().has(node) || (undone.isPartial() && !round.changes(node))))) {
             return;
         }
         if (undone.wasRead()) {
@@ -61,8 +63,9 @@ record UndoRules(Round round, Effect undone) {
                     case RESULT ->
                         round.isUnread()
                                 ? one.after().kind() == Kind.REST
-                                : round.fault() == Step.Kind.REFUSAL && one.after().kind() == Kind.UNCHANGED;
- case PREVIEW, PLAN -> false;
+                                : round.fault() == Step.Kind.REFUSAL
+                                        && one.after().kind() == Kind.UNCHANGED;
+                    case PREVIEW, PLAN -> false;
                 });
     }
 
@@ -70,7 +73,9 @@ record UndoRules(Round round, Effect undone) {
     private boolean isSurrounded(String node) {
         String around = Values.isEntry(node)
                 ? node
-                : node.contains("[.=") ? node.substring(0, node.indexOf("[.=")) : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
+                : node.contains("[.=")
+                        ? node.substring(0, node.indexOf("[.="))
+                        : node.substring(0, node.lastIndexOf('/')).replace("/utc", "");
         return around.equals("/box")
                 || round.had().differences(undone.after()).stream().noneMatch(other -> Values.isWithin(other, around));
     }
