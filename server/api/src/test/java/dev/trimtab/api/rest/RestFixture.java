@@ -56,7 +56,6 @@ import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
-import dev.trimtab.southbound.service.BackendCorrections;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.runtime.Library;
@@ -320,7 +319,11 @@ public final class RestFixture implements AutoCloseable {
 
         @Override
         public void correct(
-                Principal user, TargetId target, Predicate<BackendController> which, BackendCorrections.Request how) {
+                Principal user,
+                TargetId target,
+                Predicate<BackendController> which,
+                boolean freesValues,
+                boolean mayDeleteMost) {
             corrected.add(target);
         }
 

@@ -95,6 +95,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects one backend, runs its loop, and answers questions about it. After a failure it begins again, with a new term and connection. */
 public final class BackendController implements Controller {
     private static final Duration START_POLL = Duration.ofMillis(10);
+    private static final Duration CORRECTION_PATIENCE = Duration.ofSeconds(25);
 
     private final BackendId id;
     private final TargetSettings settings;
@@ -499,6 +500,17 @@ public final class BackendController implements Controller {
             runner.store();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Waits for the round that a correction has begun, and returns whether the device has refused that. */
+    public boolean refusesCorrection() {
+        try {
+            return runner.await(now -> now.backlog().later() == null && now.isResting(), CORRECTION_PATIENCE)
+                    && state().backlog().hasRefusedRequest();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -54,6 +54,7 @@ public final class DeviceReads {
     private @Nullable BackendUnavailableException throttling;
 
     private final Map<Path, List<Reading>> answers = new HashMap<>();
+    private final Map<List<Path>, List<Reading>> ofTops = new HashMap<>();
     private final Map<Path, PresentTree> trees = new HashMap<>();
 
     /** The answer of {@link #beforeWriting}, and the paths that it covers. */
@@ -277,7 +278,7 @@ public final class DeviceReads {
         return isInner || (kind == Kind.LIST && !at.isEntry()) ? readable(model, place.parent()) : place;
     }
 
-    /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size, unless a read before writing has covered them. */
+    /** The device's configuration in all top nodes in which some configurations have something. A read before writing may have covered them. */
     public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         if (touched != null && touched.isUnderstood() && covers(tops(configurations, List.of(), intended))) {
@@ -286,10 +287,22 @@ public final class DeviceReads {
         return decode(intended.model(), readAll(configurations, List.of(), intended), intended.root());
     }
 
-    /** Reads the top nodes of some configurations and of further paths, without decoding them. */
+    /**
+     * Reads the top nodes of some configurations and of further paths, without decoding them. An exact read is one request for each, to bound
+     * its size. Other backends split a request by themselves.
+     */
     List<Reading> readAll(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return readEach(tops(configurations, more, intended));
+        List<Path> tops = tops(configurations, more, intended);
+        if (areExact() || tops.size() < 2 || tops.size() > PATHS_MAX) {
+            return readEach(tops);
+        }
+        List<Reading> answer = ofTops.get(tops);
+        if (answer == null) {
+            answer = read(tops);
+            ofTops.put(tops, answer);
+        }
+        return answer;
     }
 
     private static List<Path> tops(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended) {

@@ -172,6 +172,11 @@ public record Backlog(
                         later);
     }
 
+    /** Whether the backend has refused a user's correction, and no change has come since. */
+    public boolean hasRefusedRequest() {
+        return taken != null && taken.isRefused;
+    }
+
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */
     public Backlog resent() {
         return new Backlog(steps, newest, forgotten, null, later);

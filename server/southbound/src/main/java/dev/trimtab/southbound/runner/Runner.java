@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class Runner {
     private final StoreCommands stores;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition compared = lock.newCondition();
+    private final Condition stepped = lock.newCondition();
     private final Object takeover = new Object();
     private final ReentrantLock storing = new ReentrantLock();
     private final Queue<Command.Store> unstored = new ConcurrentLinkedQueue<>();
@@ -185,7 +186,7 @@ public final class Runner {
         locked(() -> {
             rounds.close();
             comparisons.close();
-            compared.signalAll();
+            stepped.signalAll();
         });
     }
 
@@ -198,7 +199,7 @@ public final class Runner {
             step(new Event.Stopped());
             rounds.work.signal();
             comparisons.close();
-            compared.signalAll();
+            stepped.signalAll();
         });
     }
 
@@ -226,34 +227,41 @@ public final class Runner {
         }
     }
 
+    /** Waits for a state, at most until the connection's lanes are closed. Returns whether it has come in time. */
+    public boolean await(Predicate<BackendState> isReached, Duration patience) throws InterruptedException {
+        lock.lock();
+        try {
+            Lane<Command.OfComparison> lane = comparisons;
+            for (long left = patience.toNanos(); left > 0 && !isReached.test(state) && !lane.isClosed; ) {
+                left = stepped.awaitNanos(left);
+            }
+            return isReached.test(state);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Starts a comparison that corrects and adopts nothing. Returns whether it has ended in time. */
     boolean awaitLook(Duration patience) throws InterruptedException {
         lock.lock();
         try {
-            Lane<Command.OfComparison> lane = comparisons;
             long wanted = state.watch().ended() + (state.watch().running() == null ? 1 : 2);
             step(new Event.ComparisonRequested(false));
-            for (long left = patience.toNanos(); left > 0 && state.watch().ended() < wanted && !lane.isClosed; ) {
-                left = compared.awaitNanos(left);
-            }
-            return state.watch().ended() >= wanted;
+            return await(now -> now.watch().ended() >= wanted, patience);
         } finally {
             lock.unlock();
         }
     }
 
     private void step(Event event) {
-        BackendState before = state;
-        BackendLoop.Step step = BackendLoop.step(before, event, clock.instant());
+        BackendLoop.Step step = BackendLoop.step(state, event, clock.instant());
         state = step.state();
         SentLease held = lease;
         if (held != null) {
             held.update(state.sent());
         }
         step.commands().forEach(this::dispatch);
-        if (state.watch().ended() != before.watch().ended()) {
-            compared.signalAll();
-        }
+        stepped.signalAll();
         publish();
     }
 

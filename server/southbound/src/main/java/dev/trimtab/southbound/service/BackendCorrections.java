@@ -122,7 +122,7 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 refusal);
     }
 
-    /** A backend that is away is corrected when it is back. */
+    /** A backend that is away is corrected when it is back. For a device that has refused something, this waits for its answer. */
     public Requested correct(Principal principal, TargetId target, Request request) {
         VisibleTarget visible = correctable(principal, target);
         List<Held> holds = holds(target, request);
@@ -145,7 +145,16 @@ public record BackendCorrections(Backends backends, ReadService reads, Transacti
                 one.trust(request.trusted());
             }
         }
+        List<BackendController> refusing = chosen.stream()
+                .filter(one -> one.isDevice() && one.status().hasRefused())
+                .toList();
         backends.correct(principal, target, chosen::contains, request.freesValues(), request.mayDeleteMost());
+        if (refusing.stream().anyMatch(BackendController::refusesCorrection)) {
+            throw new Failure.FailedPrecondition(
+                            "the correction was sent with what the device had refused before, and it has refused both. 'trimtab targets "
+                                    + target + "' says why; undo or mend that change, and then correct again")
+                    .asException();
+        }
         return new Requested(holds, withheld);
     }
 

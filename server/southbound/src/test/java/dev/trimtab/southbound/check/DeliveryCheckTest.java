@@ -51,6 +51,11 @@ class DeliveryCheckTest {
             LEAF            | CORRECT | false | import, exchange, change motd=u, timer, exchange
             LEAF            | ADOPT | false | failed_read, exchange, change motd=u, timer
             LEAF            | CORRECT | false | import, exchange, undo 1, restart
+            LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
+            LEAF            | CORRECT | false | change motd=u, colleague motd=c, false_refusal, timer
+            LEAF            | CORRECT | false | timed motd=u, cut, cancel
+            LEAF            | CORRECT | false | import, timed motd=u, cut, cancel, timer
+            LEAF            | REPORT | false | timed motd=u, failed_read, expire
             LEAF            | CORRECT | false | service motd=b, lost_answer, service motd=b, restart
             ORDERED_LIST    | REPORT | false | import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2
             CHOICE          | REPORT | false | service clock/city=s, colleague clock/utc/offset=c, service clock/city=s

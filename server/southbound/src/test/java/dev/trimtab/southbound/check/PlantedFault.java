@@ -8,9 +8,16 @@ import static dev.trimtab.southbound.check.Plants.statements;
 import static dev.trimtab.southbound.check.Plants.status;
 
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.check.Statement.Content;
 import dev.trimtab.southbound.check.Statement.Source;
 import dev.trimtab.southbound.driver.PreviewLine.Kind;
+import dev.trimtab.southbound.hold.DeviceRecognition;
+import dev.trimtab.southbound.loop.Attempt;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Event;
+import dev.trimtab.southbound.observe.Coverage;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.Overwritten;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +41,8 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
     }
 
     static Stream<PlantedFault> all() {
-        return Stream.of(ofWrites(), ofStatements(), ofVerdicts(), ofRecords()).flatMap(List::stream);
+        return Stream.of(ofWrites(), ofStatements(), ofVerdicts(), ofRecords(), ofLoop())
+                .flatMap(List::stream);
     }
 
     private static List<PlantedFault> ofWrites() {
@@ -178,6 +186,60 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Shape.LEAF,
                         "6 a refusal without advice",
                         state("refused", new Told.State("refused", "no"))));
+    }
+
+    private static List<PlantedFault> ofLoop() {
+        return List.of(
+                new PlantedFault(
+                        "a skipped hold",
+                        Shape.LEAF,
+                        "7 a device",
+                        Plants.event(Event.Greeted.class, PlantedFault::trusting)),
+                new PlantedFault(
+                        "an early applied",
+                        Shape.LEAF,
+                        MISSING,
+                        Plants.event(Event.Saved.class, saved -> new Event.Verified(saved.attempt(), Evidence.NONE))),
+                new PlantedFault(
+                        "a skipped read-back",
+                        Shape.LEAF,
+                        "5 applied, but",
+                        Plants.event(
+                                Event.Accepted.class, accepted -> new Event.Accepted(accepted.write(), Evidence.NONE))),
+                new PlantedFault(
+                        "a refusal that is taken at its word",
+                        Shape.LEAF,
+                        UNRESTORED,
+                        Plants.event(
+                                Event.RefusedRead.class, read -> new Event.RefusedRead(read.command(), List.of()))),
+                new PlantedFault(
+                        "a commit without the device's timer",
+                        Shape.LEAF,
+                        "8 a commit that was not confirmed",
+                        Plants.event(Event.Planned.class, planned -> new Event.Planned(untimed(planned.attempt())))),
+                new PlantedFault(
+                        "a confirmation that nobody gave",
+                        Shape.LEAF,
+                        "8 a commit that was not confirmed",
+                        Plants.event(
+                                Event.Polled.class,
+                                one -> new Event.Polled(one.intended(), one.time(), one.traits(), false, null))),
+                new PlantedFault(
+                        "a forgotten note of what was sent",
+                        Shape.LEAF,
+                        UNRESTORED,
+                        Plants.without(Command.StoreRevisions.class)));
+    }
+
+    private static Event trusting(Event.Greeted greeted) {
+        var right = new Event.Recognized(greeted.seen(), DeviceRecognition.Answer.SAME_OR_EMPTY, false);
+        var nothing = Observed.Compared.of(List.of(), List.of(), List.of(), false);
+        return new Event.Greeted(greeted.seen(), new Event.Check(nothing, right, Coverage.NONE), "", false);
+    }
+
+    private static Attempt untimed(Attempt attempt) {
+        return new Attempt(
+                attempt.goal(), attempt.plan(), attempt.changes(), attempt.isWrite(), attempt.isDoubtful(), null);
     }
 
     private static List<PlantedFault> ofRecords() {

@@ -3,9 +3,14 @@ package dev.trimtab.southbound.check;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.loop.BackendLoop;
+import dev.trimtab.southbound.loop.BackendState;
+import dev.trimtab.southbound.loop.Command;
+import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.records.BackendHistory;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -51,6 +56,32 @@ final class Plants {
             @Override
             public BackendChange sent(BackendChange change) {
                 return new BackendChange(change.term(), List.of(), List.of(), List.of());
+            }
+        };
+    }
+
+    /** The loop gets another event in place of each one of a kind. */
+    static <E extends Event> Plant event(Class<E> kind, Function<E, Event> replacement) {
+        return new Plant() {
+            @Override
+            public BackendLoop.Step stepped(BackendState state, Event event, Instant now) {
+                return BackendLoop.step(
+                        state, kind.isInstance(event) ? replacement.apply(kind.cast(event)) : event, now);
+            }
+        };
+    }
+
+    /** The loop's commands of one kind are lost. */
+    static Plant without(Class<? extends Command> kind) {
+        return new Plant() {
+            @Override
+            public BackendLoop.Step stepped(BackendState state, Event event, Instant now) {
+                BackendLoop.Step step = BackendLoop.step(state, event, now);
+                return new BackendLoop.Step(
+                        step.state(),
+                        step.commands().stream()
+                                .filter(one -> !kind.isInstance(one))
+                                .toList());
             }
         };
     }

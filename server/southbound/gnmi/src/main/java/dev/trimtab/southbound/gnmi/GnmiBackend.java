@@ -90,6 +90,10 @@ final class GnmiBackend implements Backend {
     private final boolean isEmbeddedAdapter;
     private final PeerKey peer = new PeerKey();
     private volatile long sessionWithoutArbitration = -1;
+
+    /** Whether a Get of several top nodes has failed. Their answer may be too large or too slow, so each is then read by itself. */
+    private volatile boolean readsTopsSingly;
+
     private volatile Features features = Features.NONE;
     private volatile AdapterFeatures announced = AdapterFeatures.getDefaultInstance();
     private volatile Set<Path> actions = Set.of();
@@ -311,8 +315,18 @@ final class GnmiBackend implements Backend {
 
     @Override
     public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
-        Optional<List<Reading>> together =
-                places.size() > 1 && !places.contains(Path.ROOT) ? reader.readTogether(places) : Optional.empty();
+        boolean areTops = places.stream().allMatch(place -> place.elements().size() == 1);
+        if (places.size() < 2 || places.contains(Path.ROOT) || (areTops && readsTopsSingly)) {
+            return Backend.super.read(places);
+        }
+        Optional<List<Reading>> together = Optional.empty();
+        try {
+            together = reader.readTogether(places);
+        } finally {
+            if (areTops && together.isEmpty()) {
+                readsTopsSingly = true;
+            }
+        }
         return together.isPresent() ? together.get() : Backend.super.read(places);
     }
 
