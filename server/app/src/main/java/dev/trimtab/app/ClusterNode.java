@@ -4,6 +4,7 @@ import dev.trimtab.access.audit.AuditCopier;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestFront;
+import dev.trimtab.app.doctor.SupportBundle;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.AuditNodes;
 import dev.trimtab.cluster.ClusterView;
@@ -79,7 +80,7 @@ final class ClusterNode {
                 config.audit(),
                 new AuditNodes(view, routing, client),
                 Clock.systemUTC());
-        var commands = new NodeCommands(node, roles, routing, view, client, auditCopier);
+        var commands = new NodeCommands(node, roles, routing, view, client, auditCopier, () -> SupportBundle.ofNode(config, view.status(), instruments.metrics().scrape()));
         try {
             this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
             this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));

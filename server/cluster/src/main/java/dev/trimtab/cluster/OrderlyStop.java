@@ -42,13 +42,14 @@ record OrderlyStop(RaftMember member, Routing routing, NodeClient client, Leader
 
     private void awaitServing(NodeAddress successor) {
         long deadline = System.nanoTime() + STAY_MAX.toNanos();
+        member.stepDown(); // it still leads if the transfer has failed
         while (!isSettled(routing.current() instanceof Routing.Remote(NodeAddress leader) ? leader : successor)) {
             if (System.nanoTime() - deadline > 0) {
                 log.atWarn().log("the leader stops without a successor");
                 return;
             }
-            member.stepDown(); // it may have kept the leadership, or won it again
             Uninterruptibles.sleepUninterruptibly(POLL);
+            member.stepDown(); // each call keeps it out of the elections for a while
         }
     }
 
