@@ -91,7 +91,7 @@ public final class NodeCommands extends Handler.Abstract {
     public void handOver() {
         node.member()
                 .filter(member -> member.termLed().isPresent())
-                .ifPresent(member -> new OrderlyStop(member, routing, client, leader).handOver(view.status()));
+                .ifPresent(member -> new OrderlyStop(member, routing, client, leader).handOver(view));
     }
 
     @Override

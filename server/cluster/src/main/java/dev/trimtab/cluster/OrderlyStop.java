@@ -20,23 +20,30 @@ record OrderlyStop(RaftMember member, Routing routing, NodeClient client, Leader
 
     private static final Duration POLL = Duration.ofMillis(50);
 
-    void handOver(ClusterStatus status) {
+    void handOver(ClusterView view) {
+        ClusterStatus status = view.status();
         ClusterStatus.Node successor = LeaderCommands.findSuccessor(status).orElse(null);
         if (successor == null) {
             return;
         }
-        try {
-            commands.handOver(successor, "it stops");
-        } catch (ClusterException e) {
-            log.atWarn()
-                    .addKeyValue("reason", e.getMessage())
-                    .log("the transfer has failed; the members hold an election");
+        if (!transfer(successor) && routing.current() instanceof Routing.Local) { // writes have not paused yet
+            var _ = LeaderCommands.findSuccessor(view.status()).map(this::transfer);
         }
         long others = status.nodes().stream()
                 .filter(node -> node.ready() && !node.name().equals(member.name()))
                 .count();
         if (others >= ClusterStatus.majorityOf(status.nodes().size())) {
             awaitServing(NodeAddress.parse(successor.address()));
+        }
+    }
+
+    private boolean transfer(ClusterStatus.Node successor) {
+        try {
+            commands.handOver(successor, "it stops");
+            return true;
+        } catch (ClusterException e) {
+            log.atWarn().addKeyValue("reason", e.getMessage()).log("the transfer has failed");
+            return false;
         }
     }
 

@@ -40,7 +40,8 @@ final class Watchdog {
     void check() {
         RaftMember member = node.member().orElse(null);
         if (member == null) {
-            report(Optional.of(Stall.RAFT_STOPPED).filter(_ -> node.isVoting()));
+            boolean isRestarting = node.isVoting() && timer.hasFailedLately();
+            report(isRestarting ? Optional.of(Stall.RAFT_STOPPED) : Optional.empty());
             return;
         }
         List<NodeStatus> others = contacts.poll(member);

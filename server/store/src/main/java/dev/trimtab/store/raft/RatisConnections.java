@@ -13,6 +13,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
 /**
  * Drops the connections to members that may be dead. Used by one thread.
@@ -87,7 +88,7 @@ final class RatisConnections {
                             .setPreVote(true)
                             .build());
             return true;
-        } catch (IOException _) {
+        } catch (IOException | StatusRuntimeException _) {
             return false;
         }
     }
