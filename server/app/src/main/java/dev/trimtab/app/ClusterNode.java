@@ -1,6 +1,7 @@
 package dev.trimtab.app;
 
 import dev.trimtab.access.audit.AuditCopier;
+import dev.trimtab.access.identity.Identities;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestFront;
@@ -96,6 +97,8 @@ final class ClusterNode {
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-tls", TLS_POLL, tls::reload)));
         commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         auditCopier.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
+        // Otherwise the first request after an election would pay for it.
+        Thread.ofPlatform().daemon().name("trimtab-warm-up").start(Identities::warmUp);
         if (view.self().role() == Role.WAITING) {
             say.accept("node " + cluster.address() + " is in no cluster yet: it waits for 'trimtab cluster init' or "
                     + (cluster.join().isEmpty() ? "'trimtab cluster join'" : "for a cluster at cluster-join"));

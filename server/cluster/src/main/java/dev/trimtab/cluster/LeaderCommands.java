@@ -255,7 +255,7 @@ final class LeaderCommands {
     }
 
     /**
-     * A follower has no connections. On a busy machine their handshakes outlast an election, so they are made while writes go on. A successor
+     * A follower's connections may be dead. On a busy machine handshakes outlast an election, so they are made while writes go on. A successor
      * that stands still is refused here, before writes pause for it.
      */
     private void prepare(ClusterStatus.Node successor) {
