@@ -102,7 +102,9 @@ final class ClusterCommand {
         }
         if (name.equals("bundle")) {
             Files.write(
-                    Path.of(argument), send(new NodeCommand.SupportBundle(), byte[].class), StandardOpenOption.CREATE_NEW);
+                    Path.of(argument),
+                    send(new NodeCommand.SupportBundle(), byte[].class),
+                    StandardOpenOption.CREATE_NEW);
             return 0;
         }
         NodeCommand command = switch (name) {
@@ -122,10 +124,7 @@ final class ClusterCommand {
         while (true) {
             try {
                 return client.send(
-                        node,
-                        command,
-                        answer,
-                        answer == NodeCommand.Done.class ? NodeClient.SLOW : STATUS_TIMEOUT);
+                        node, command, answer, answer == NodeCommand.Done.class ? NodeClient.SLOW : STATUS_TIMEOUT);
             } catch (ClusterException e) {
                 if (!e.isUnreachable() || System.nanoTime() - deadline >= 0) {
                     throw e;

@@ -81,7 +81,15 @@ final class ClusterNode {
                 config.audit(),
                 new AuditNodes(view, routing, client),
                 Clock.systemUTC());
-        var commands = new NodeCommands(node, roles, routing, view, client, auditCopier, () -> SupportBundle.ofNode(config, view.status(), instruments.metrics().scrape()));
+        var commands = new NodeCommands(
+                node,
+                roles,
+                routing,
+                view,
+                client,
+                auditCopier,
+                () -> SupportBundle.ofNode(
+                        config, view.status(), instruments.metrics().scrape()));
         try {
             this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
             this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));

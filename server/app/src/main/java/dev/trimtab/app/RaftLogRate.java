@@ -36,7 +36,10 @@ public final class RaftLogRate extends TurboFilter {
                 && level.isGreaterOrEqual(logger.getEffectiveLevel())
                 && logger.getEffectiveLevel().isGreaterOrEqual(Level.WARN)
                 && logger.getName().startsWith("org.apache.ratis");
-        return isBounded && counts.computeIfAbsent(logger.getName(), _ -> new AtomicInteger()).incrementAndGet() > LINES_PER_MINUTE
+        return isBounded
+                        && counts.computeIfAbsent(logger.getName(), _ -> new AtomicInteger())
+                                        .incrementAndGet()
+                                > LINES_PER_MINUTE
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
     }

@@ -48,17 +48,21 @@ class ClusterStallsTest {
 
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(cluster.describe(follower).has(Stall.NO_LEADER)).isTrue();
-                assertThat(cluster.rest(follower, "GET", "/api/v1/health", "").body().toString())
+                assertThat(cluster.rest(follower, "GET", "/api/v1/health", "")
+                                .body()
+                                .toString())
                         .contains("down", Stall.NO_LEADER.sentence());
             });
-            assertThat(cluster.rest(follower, "GET", "/api/v1/live", "").status()).isEqualTo(200);
+            assertThat(cluster.rest(follower, "GET", "/api/v1/live", "").status())
+                    .isEqualTo(200);
             assertBundle(cluster, follower);
         }
     }
 
     /** Returns when its restart has begun. An election ends the fault, so it is caused again in each term. */
     private static int makeAFollowerStuck(TestCluster cluster) {
-        List<String> names = List.of(cluster.describe(1).name(), cluster.describe(2).name());
+        List<String> names =
+                List.of(cluster.describe(1).name(), cluster.describe(2).name());
         Set<Long> terms = new HashSet<>();
         var isDue = new AtomicBoolean();
         CodeInjectionForTesting.put(AFTER_APPEND, (member, _, _) -> {
@@ -75,7 +79,8 @@ class ClusterStallsTest {
                                     isDue.set(true);
                                 }
                                 return Stream.of(1, 2)
-                                        .filter(node -> cluster.describe(node).problem().contains("restarted its Raft"))
+                                        .filter(node ->
+                                                cluster.describe(node).problem().contains("restarted its Raft"))
                                         .findFirst();
                             },
                             Optional::isPresent)
@@ -104,8 +109,8 @@ class ClusterStallsTest {
             assertThat(text(zip, "settings.txt")).doesNotContain(folder.toString());
         }
         try (var stranger = TestCluster.client(TestCertificate.make(folder, "stranger"), cluster.certificate())) {
-            assertThatThrownBy(() ->
-                            stranger.send(cluster.address(node), new NodeCommand.SupportBundle(), byte[].class, PATIENCE))
+            assertThatThrownBy(() -> stranger.send(
+                            cluster.address(node), new NodeCommand.SupportBundle(), byte[].class, PATIENCE))
                     .isInstanceOf(ClusterException.class);
         }
     }

@@ -29,8 +29,10 @@ class StallTimerTest {
     @Test
     void deadlineScalesWithALongerElectionTimeoutOnly() {
         assertThat(untilOverdue(timer, Stall.NO_COMMIT)).hasSeconds(6);
-        assertThat(untilOverdue(new StallTimer(Duration.ofSeconds(3)), Stall.NO_COMMIT)).hasSeconds(24);
-        assertThat(untilOverdue(new StallTimer(Duration.ofMillis(300)), Stall.NO_COMMIT)).hasSeconds(6);
+        assertThat(untilOverdue(new StallTimer(Duration.ofSeconds(3)), Stall.NO_COMMIT))
+                .hasSeconds(24);
+        assertThat(untilOverdue(new StallTimer(Duration.ofMillis(300)), Stall.NO_COMMIT))
+                .hasSeconds(6);
         assertThat(untilOverdue(timer, Stall.RAFT_STOPPED)).hasMillis(750);
     }
 

@@ -48,7 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterFaultsTest {
     private static final @Nullable String ONLY = System.getProperty("trimtab.faults.only");
     private static final List<ClusterFaults.Fault> FAULTS = Stream.of(ClusterFaults.Fault.values())
-            .filter(fault -> ONLY == null ? Scale.isThorough() || fault.isUsual() : fault.name().matches(ONLY))
+            .filter(fault -> ONLY == null
+                    ? Scale.isThorough() || fault.isUsual()
+                    : fault.name().matches(ONLY))
             .toList();
     private static final int ROUNDS = Integer.getInteger("trimtab.faults.rounds", Scale.of(FAULTS.size(), 30));
     private static final @Nullable String EARLIER_RELEASE = System.getProperty("trimtab.faults.from");

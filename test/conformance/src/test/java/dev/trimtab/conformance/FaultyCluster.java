@@ -80,7 +80,8 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
 
     /** The nodes run the release in this built checkout, each until its {@link #upgrade}. */
     void beginWith(Path checkout) {
-        cluster.nodes().forEach(node -> earlierJars.put(node, checkout.resolve(JAR).toString()));
+        cluster.nodes()
+                .forEach(node -> earlierJars.put(node, checkout.resolve(JAR).toString()));
     }
 
     /** From its next start the node runs this checkout. */
@@ -92,7 +93,8 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     void keepThreads() throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         for (int node : cluster.nodes()) {
-            Process dump = new ProcessBuilder(jcmd, Long.toString(cluster.process(node).pid()), "Thread.print")
+            Process dump = new ProcessBuilder(
+                            jcmd, Long.toString(cluster.process(node).pid()), "Thread.print")
                     .redirectErrorStream(true)
                     .redirectOutput(cluster.folder(node).resolve("threads.txt").toFile())
                     .start();
@@ -124,8 +126,8 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
 
     @Override
     public List<String> command(int node) {
-        List<String> command = new ArrayList<>(
-                Program.jar(earlierJars.getOrDefault(node, JAR)).command());
+        List<String> command =
+                new ArrayList<>(Program.jar(earlierJars.getOrDefault(node, JAR)).command());
         command.add(1, "-Djdk.net.hosts.file=" + cluster.folder(node).resolve("hosts"));
         if (clockOptions.containsKey(node)) {
             command.add(1, clockOptions.remove(node));
@@ -196,9 +198,10 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
 
     /** The same for only the connections that are opened to this node, or for only those that it opens. */
     void blockOneWay(int node, boolean isInbound) {
-        others(node).forEach(other -> Objects.requireNonNull(
-                        ways.get(isInbound ? List.of(other, node) : List.of(node, other)))
-                .forEach(Relay::block));
+        others(node)
+                .forEach(other -> Objects.requireNonNull(
+                                ways.get(isInbound ? List.of(other, node) : List.of(node, other)))
+                        .forEach(Relay::block));
     }
 
     void heal() {

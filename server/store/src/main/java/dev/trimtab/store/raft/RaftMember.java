@@ -96,7 +96,8 @@ public final class RaftMember implements AutoCloseable {
         this.membership = membership;
         this.settings = settings;
         this.candidacy = new Candidacy(cluster.electionTimeout(), System::nanoTime);
-        this.disk = new DiskProbe(membership.probe(data), cluster.electionTimeout().multipliedBy(2));
+        this.disk =
+                new DiskProbe(membership.probe(data), cluster.electionTimeout().multipliedBy(2));
         this.electionOverdue = cluster.electionTimeout().multipliedBy(4);
         this.space = new DiskSpace(data.raft(), settings.bounds());
         if (space.isShort()) {

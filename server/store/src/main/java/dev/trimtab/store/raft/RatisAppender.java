@@ -51,7 +51,8 @@ final class RatisAppender extends GrpcLogAppender {
 
     @Override
     public GrpcServicesImpl getServerRpc() {
-        return (GrpcServicesImpl) Candidacy.unguarded(getServer().getRaftServer().getServerRpc());
+        return (GrpcServicesImpl)
+                Candidacy.unguarded(getServer().getRaftServer().getServerRpc());
     }
 
     @Override

@@ -52,7 +52,8 @@ class RaftMemberTest {
 
         Node(String name, ClusterSettings.Certificates tls) {
             var address = new NodeAddress("127.0.0.1", TestPorts.free());
-            settings = new ClusterSettings(address, "127.0.0.1", name, tls, List.of(), Duration.ofMillis(750), 16 << 10, 1);
+            settings = new ClusterSettings(
+                    address, "127.0.0.1", name, tls, List.of(), Duration.ofMillis(750), 16 << 10, 1);
             data = MemberFolder.open(settings, TestSettings.singleNode(folder.resolve(name), TestKey.KEY));
         }
 
@@ -95,7 +96,9 @@ class RaftMemberTest {
                 List<RaftMember.Peer> before = leader.peers();
                 leader.changePeers(
                         before,
-                        Stream.concat(before.stream(), Stream.of(added)).distinct().toList());
+                        Stream.concat(before.stream(), Stream.of(added))
+                                .distinct()
+                                .toList());
                 return node.member().isUpToDate();
             });
             node.data.markAdded(joining);
@@ -142,7 +145,8 @@ class RaftMemberTest {
         patiently().untilTrue(hasFailed);
         follower.stop();
         try (Stream<Path> files = Files.walk(folder.resolve(follower.settings.name()))) {
-            Files.write(files.filter(file -> file.endsWith("raft-meta")).findFirst().orElseThrow(), new byte[0]);
+            Files.write(
+                    files.filter(file -> file.endsWith("raft-meta")).findFirst().orElseThrow(), new byte[0]);
         }
 
         follower.start();
@@ -159,8 +163,9 @@ class RaftMemberTest {
         synchronized (division.get(leader.member())) {
             var _ = CompletableFuture.runAsync(leader.member()::stepDown, Thread::startVirtualThread);
 
-            patiently().until(() -> others(leader).stream()
-                    .anyMatch(other -> other.member().termLed().isPresent()));
+            patiently()
+                    .until(() -> others(leader).stream()
+                            .anyMatch(other -> other.member().termLed().isPresent()));
             assertThat(leader.member().termLed()).isEmpty();
         }
     }
