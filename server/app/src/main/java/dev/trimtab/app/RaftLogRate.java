@@ -6,6 +6,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,21 @@ public final class RaftLogRate extends TurboFilter {
                 && level.isGreaterOrEqual(logger.getEffectiveLevel())
                 && logger.getEffectiveLevel().isGreaterOrEqual(Level.WARN)
                 && logger.getName().startsWith("org.apache.ratis");
-        return isBounded
-                        && counts.computeIfAbsent(logger.getName(), _ -> new AtomicInteger())
-                                        .incrementAndGet()
-                                > LINES_PER_MINUTE
+        return isBounded && (isOfStartOrStop(arguments) || count(logger) > LINES_PER_MINUTE)
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
+    }
+
+    /** Ratis logs an error for each message that arrives while it starts or stops. */
+    private static boolean isOfStartOrStop(Object @Nullable [] arguments) {
+        return arguments != null
+                && Arrays.stream(arguments)
+                        .anyMatch(one -> one instanceof Exception
+                                && one.getClass().getSimpleName().equals("ServerNotReadyException"));
+    }
+
+    private int count(Logger logger) {
+        return counts.computeIfAbsent(logger.getName(), _ -> new AtomicInteger())
+                .incrementAndGet();
     }
 }

@@ -65,6 +65,7 @@ public final class FaultyDisk {
                 out.write(bytes(FaultyDisk.class));
             }
         }
+        System.setProperty("sun.tools.attach.attachTimeout", "180000"); // a busy server may need more than 10 s
         VirtualMachine server = VirtualMachine.attach(Long.toString(pid));
         try {
             server.loadAgent(jar.toString(), folder.toString());

@@ -122,12 +122,15 @@ final class RatisMachine extends BaseStateMachine {
             throw new IllegalStateException("the snapshot before it is not installed yet");
         }
         isInstalling.set(true);
+        work.begin();
         try {
             snapshots.forceReceived();
             awaitLogWritten();
         } catch (IOException e) {
             fail(e);
             throw new UncheckedIOException(e);
+        } finally {
+            work.end();
         }
     }
 

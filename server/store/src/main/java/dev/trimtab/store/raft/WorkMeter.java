@@ -3,7 +3,7 @@ package dev.trimtab.store.raft;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a long step that computes from one that is blocked, by the processor time of its platform thread. One thread works, and any may read. */
+/** Tells a long step that computes from one that is blocked, by the processor time of its platform thread. It follows the newest step. Thread-safe. */
 public final class WorkMeter {
     private volatile @Nullable Thread worker;
 
