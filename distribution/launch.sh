@@ -92,7 +92,7 @@ choose() {
     read_user_options
     options=(--sun-misc-unsafe-memory-access=allow -Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener)
     local words="${1:-} ${2:-}"
-    [[ "$*" != 'doctor '*--config* ]] || words='cluster ' # it asks a node as those commands do
+    [[ "${*:-}" != 'doctor '*--config* ]] || words='cluster ' # it asks a node as those commands do
     case $words in
         'up '*)
             program=$server_jar
