@@ -117,7 +117,7 @@ public final class DevicePreview {
                         hostKeys(logged),
                         unsaved(logged, plan),
                         plan.restoration().restored().stream()
-                                .filter(_ -> logged.lineage().isUndo())
+                                .filter(node -> logged.lineage().isUndo() && !isUnmoved(node, plan))
                                 .map(node -> restored(node, plan)),
                         leftBehind(plan),
                         attributed(plan)),
@@ -387,7 +387,9 @@ public final class DevicePreview {
                 logged.edits().stream()
                         .filter(Edit.Put.class::isInstance)
                         .map(Edit.Put.class::cast)
-                        .map(put -> tell(
+                        .map(put -> state().policy().adoptsDrift() && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
+                        ? tell('!', put.path(), OTHER, UNSAID, ": an ordered list is not sent, so the next drift check adopts it again")
+                        : tell(
                                 '!',
                                 put.path(),
                                 OTHER,
@@ -413,6 +415,13 @@ public final class DevicePreview {
                         + StateReport.listed(plan.removed())
                         + ". If release 0.5.0 or older has sent that change, what the device had there was not saved")
                 : Stream.empty();
+    }
+
+    /** Without a read, an undo moves no entry. */
+    private static boolean isUnmoved(Node node, Plan plan) {
+        return node.kind() == Kind.ORDER
+                && !plan.places().contains(node.path())
+                && plan.restoration().savings().stream().anyMatch(saving -> saving.nodes().isEmpty());
     }
 
     private String restored(Node node, Plan plan) {

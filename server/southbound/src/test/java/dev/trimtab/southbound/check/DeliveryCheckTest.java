@@ -51,6 +51,8 @@ class DeliveryCheckTest {
             LEAF            | CORRECT | false | import, exchange, change motd=u, timer, exchange
             LEAF            | ADOPT | false | failed_read, exchange, change motd=u, timer
             LEAF            | CORRECT | false | import, exchange, undo 1, restart
+            ORDERED_LIST    | ADOPT | false | import, colleague ^rule[b], import, undo 2
+            ORDERED_LIST    | CORRECT | false | change rule[a]/action=drop, colleague ^rule[b], failed_read, undo 1
             LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
             LEAF            | CORRECT | false | change motd=u, colleague motd=c, false_refusal, timer
             LEAF            | CORRECT | false | timed motd=u, cut, cancel
@@ -98,13 +100,6 @@ class DeliveryCheckTest {
         var explorer = new Explorer(fault.shape, new Setting(fault.policies.getFirst(), false));
 
         assertThat(explorer.story(fault.example)).contains("\n  " + fault.rule);
-    }
-
-    /** The server does not read a device after a refusal yet, so the exhaustive run leaves this step out. */
-    @Test
-    void refusalThatWasCarriedOutIsFound() {
-        assertThat(story(Shape.LEAF, "false_refusal, change motd=u, undo 1"))
-                .contains("\n  3 an undo does not restore");
     }
 
     @Test

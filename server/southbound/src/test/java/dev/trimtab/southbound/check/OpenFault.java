@@ -16,22 +16,6 @@ enum OpenFault {
             "3 an undo does not restore",
             "colleague -clock, .*undo \\d, .*undo \\d$",
             "change clock/city=u, colleague -clock, undo 1, undo 2",
-            Policy.values()),
-
-    /** The preview of an import's undo says that a list is overwritten. An ordered one is not sent, and keeps its order. */
-    IMPORTED_ORDER_STAYS(
-            Shape.ORDERED_LIST,
-            "1 an order that no preview showed",
-            "(adopt|import|timer), .*undo \\d$",
-            "import, colleague ^rule[b], import, undo 2",
-            Policy.ADOPT),
-
-    /** The preview of an undo says that a list gets its earlier order. Without a read, no entry is moved. */
-    UNREAD_ORDER_STAYS(
-            Shape.ORDERED_LIST,
-            "1 an order that no preview showed",
-            "colleague \\^rule.*failed_read, undo \\d$",
-            "change rule[a]/action=drop, colleague ^rule[b], failed_read, undo 1",
             Policy.values());
 
     final Shape shape;
