@@ -1,20 +1,25 @@
 package dev.trimtab.southbound.apply;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.plan.Plan;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,27 +34,47 @@ public record UncountedWrites(DeviceReads reads) {
                 .filter(one -> one.model().equals(to.model()))
                 .findFirst()
                 .orElseGet(() -> Nodes.empty(to));
-        Set<Path> drift = plan.corrected().stream().map(Edit::path).collect(Collectors.toSet());
-        List<Path> places = Stream.concat(Difference.paths(base, to).stream(), drift.stream())
+        Map<Path, Edit> drift = new LinkedHashMap<>();
+        plan.corrected().forEach(edit -> drift.put(edit.path(), edit));
+        List<Path> places = Stream.concat(Difference.paths(base, to).stream(), drift.keySet().stream())
                 .filter(plan::writes)
                 .distinct()
                 .toList();
-        return read(places, to)
-                .map(now -> places.stream()
-                        .filter(place -> plan.reads()
-                                .shownBefore(place, to)
-                                .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
-                                .orElseGet(() ->
-                                        shows(now, to, place) && (drift.contains(place) || !shows(now, base, place))))
-                        .toList());
+        return read(places, to).map(now -> places.stream()
+                .filter(place -> plan.reads()
+                        .shownBefore(place, to)
+                        .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
+                        .or(() -> Optional.ofNullable(drift.get(place)).map(edit -> isCorrected(now, to, edit)))
+                        .orElseGet(() -> prefers(now, to, base, place)))
+                .toList());
     }
 
     /** The places at which the device shows another configuration, and not the intended one. */
     public Optional<List<Path>> of(TargetSnapshot other, TargetSnapshot intended, List<Path> places) {
         return read(places, intended)
-                .map(now -> places.stream()
-                        .filter(place -> shows(now, other, place) && !shows(now, intended, place))
-                        .toList());
+                .map(now -> places.stream().filter(place -> prefers(now, other, intended, place)).toList());
+    }
+
+    /** Of a password, the device shows only that its hash is a new one. */
+    private boolean isCorrected(PresentTree device, TargetSnapshot to, Edit drift) {
+        String before = drift.before();
+        return before != null && HashedLeaves.mayBeHash(before)
+                ? !device.json(to.model(), drift.path()).equals(Optional.of(before))
+                : shows(device, to, drift.path());
+    }
+
+    /** Whether the device is as one configuration at a place, and not as another. A leaf-list may have values of others too. */
+    private boolean prefers(PresentTree device, TargetSnapshot one, TargetSnapshot other, Path place) {
+        Instance at = PathResolver.logged(one.model(), place);
+        if (at.schema().kind() == SchemaNode.Kind.LEAF_LIST) {
+            Set<String> ofOne = LeafListValues.sent(at, List.of(one));
+            Set<String> telling = Sets.symmetricDifference(ofOne, LeafListValues.sent(at, List.of(other)));
+            Set<String> shown = LeafListValues.sent(at, List.of(Nodes.with(one, device.tree())));
+            if (!telling.isEmpty()) {
+                return telling.stream().allMatch(value -> shown.contains(value) == ofOne.contains(value));
+            }
+        }
+        return shows(device, one, place) && !shows(device, other, place);
     }
 
     private Optional<PresentTree> read(List<Path> places, TargetSnapshot intended) {

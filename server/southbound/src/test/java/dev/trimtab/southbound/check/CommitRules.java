@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +32,11 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
         Values keeps = after.values().effective();
         if (now != Step.Kind.CONFIRM) {
             for (String node : before.values().effective().differences(keeps)) {
-                boolean isCorrected = now != null
+                boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && told.from(Statement.Source.AUDIT).stream()
+                        && Stream.concat(told.from(Statement.Source.AUDIT).stream(), told.from(Statement.Source.RESULT).stream())
                                 .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
-                Judge.require(isCorrected, LEAVES, node);
+                Judge.require(isNamed, LEAVES, node);
             }
             // A value that is written again, and then corrected within the step, shows only in the audit log.
             told.from(Statement.Source.AUDIT).stream()
