@@ -36,10 +36,15 @@ public record UncountedWrites(DeviceReads reads) {
                 .orElseGet(() -> Nodes.empty(to));
         Map<Path, Edit> drift = new LinkedHashMap<>();
         plan.corrected().forEach(edit -> drift.put(edit.path(), edit));
-        List<Path> places = Stream.concat(Difference.paths(base, to).stream(), drift.keySet().stream())
+        List<Path> changed = Stream.concat(Difference.paths(base, to).stream(), drift.keySet().stream())
                 .filter(plan::writes)
-                .distinct()
                 .toList();
+        // The values that a service adds to a shared leaf-list may be at both ends of the route.
+        Stream<Path> merged = plan.places().stream()
+                .filter(place -> Nodes.instance(to.model(), place)
+                        .filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF_LIST)
+                        .isPresent());
+        List<Path> places = Stream.concat(changed.stream(), merged).distinct().toList();
         return read(places, to).map(now -> places.stream()
                 .filter(place -> plan.reads()
                         .shownBefore(place, to)
