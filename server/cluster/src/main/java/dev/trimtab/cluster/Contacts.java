@@ -23,9 +23,11 @@ final class Contacts {
 
     private final class Contact {
         private volatile @Nullable NodeStatus status;
-        private volatile long heard = System.nanoTime();
+        /** The first answer gets twice the time, because it needs a handshake. */
+        private volatile long heard = System.nanoTime() + SILENT_AFTER_TIMEOUTS * interval.toNanos();
+
         private volatile boolean isAsking;
-        private long due = heard;
+        private long due = System.nanoTime();
 
         void askIfDue(RaftMember.Peer peer) {
             if (!isAsking && System.nanoTime() - due >= 0) {

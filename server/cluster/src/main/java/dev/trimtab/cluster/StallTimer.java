@@ -60,9 +60,14 @@ final class StallTimer {
         return Optional.ofNullable(cause).filter(_ -> waited >= REPORT_UNITS * ticksPerUnit);
     }
 
-    /** Whether it is time for a remedy. A Raft that has stopped will make no progress, so it gets less time. */
+    /** Whether it is time for a remedy. */
     boolean isOverdue() {
-        return waited >= deadline(cause == Stall.RAFT_STOPPED ? 1 : DEADLINE_UNITS);
+        int units = switch (cause) {
+            case RAFT_STOPPED -> 1; // it will make no progress
+            case UNREACHABLE -> REPORT_UNITS; // the followers have waited before they said so
+            case null, default -> DEADLINE_UNITS;
+        };
+        return waited >= deadline(units);
     }
 
     /** Notes a remedy, which doubles the deadline until all has been well for that long. */

@@ -34,6 +34,7 @@ class StallTimerTest {
         assertThat(untilOverdue(new StallTimer(Duration.ofMillis(300)), Stall.NO_COMMIT))
                 .hasSeconds(6);
         assertThat(untilOverdue(timer, Stall.RAFT_STOPPED)).hasMillis(750);
+        assertThat(untilOverdue(timer, Stall.UNREACHABLE)).hasSeconds(3);
     }
 
     @Test
