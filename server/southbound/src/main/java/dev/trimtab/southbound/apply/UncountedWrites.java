@@ -45,19 +45,22 @@ public record UncountedWrites(DeviceReads reads) {
                         .filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF_LIST)
                         .isPresent());
         List<Path> places = Stream.concat(changed.stream(), merged).distinct().toList();
-        return read(places, to).map(now -> places.stream()
-                .filter(place -> plan.reads()
-                        .shownBefore(place, to)
-                        .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
-                        .or(() -> Optional.ofNullable(drift.get(place)).map(edit -> isCorrected(now, to, edit)))
-                        .orElseGet(() -> prefers(now, to, base, place)))
-                .toList());
+        return read(places, to)
+                .map(now -> places.stream()
+                        .filter(place -> plan.reads()
+                                .shownBefore(place, to)
+                                .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
+                                .or(() -> Optional.ofNullable(drift.get(place)).map(edit -> isCorrected(now, to, edit)))
+                                .orElseGet(() -> prefers(now, to, base, place)))
+                        .toList());
     }
 
     /** The places at which the device shows another configuration, and not the intended one. */
     public Optional<List<Path>> of(TargetSnapshot other, TargetSnapshot intended, List<Path> places) {
         return read(places, intended)
-                .map(now -> places.stream().filter(place -> prefers(now, other, intended, place)).toList());
+                .map(now -> places.stream()
+                        .filter(place -> prefers(now, other, intended, place))
+                        .toList());
     }
 
     /** Of a password, the device shows only that its hash is a new one. */

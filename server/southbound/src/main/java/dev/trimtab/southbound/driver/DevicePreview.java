@@ -387,14 +387,20 @@ public final class DevicePreview {
                 logged.edits().stream()
                         .filter(Edit.Put.class::isInstance)
                         .map(Edit.Put.class::cast)
-                        .map(put -> state().policy().adoptsDrift() && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
-                        ? tell('!', put.path(), OTHER, UNSAID, ": an ordered list is not sent, so the next drift check adopts it again")
-                        : tell(
-                                '!',
-                                put.path(),
-                                OTHER,
-                                state().policy().adoptsDrift() ? value(put.json()) : UNSAID,
-                                ": where the device differs, " + then)));
+                        .map(put -> state().policy().adoptsDrift()
+                                        && UserOrder.isList(PathResolver.logged(present.model(), put.path()))
+                                ? tell(
+                                        '!',
+                                        put.path(),
+                                        OTHER,
+                                        UNSAID,
+                                        ": an ordered list is not sent, so the next drift check adopts it again")
+                                : tell(
+                                        '!',
+                                        put.path(),
+                                        OTHER,
+                                        state().policy().adoptsDrift() ? value(put.json()) : UNSAID,
+                                        ": where the device differs, " + then)));
     }
 
     private static Stream<String> hostKeys(LoggedChange logged) {
@@ -421,7 +427,8 @@ public final class DevicePreview {
     private static boolean isUnmoved(Node node, Plan plan) {
         return node.kind() == Kind.ORDER
                 && !plan.places().contains(node.path())
-                && plan.restoration().savings().stream().anyMatch(saving -> saving.nodes().isEmpty());
+                && plan.restoration().savings().stream()
+                        .anyMatch(saving -> saving.nodes().isEmpty());
     }
 
     private String restored(Node node, Plan plan) {

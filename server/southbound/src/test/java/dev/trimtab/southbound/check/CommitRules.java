@@ -34,7 +34,9 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
             for (String node : before.values().effective().differences(keeps)) {
                 boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && Stream.concat(told.from(Statement.Source.AUDIT).stream(), told.from(Statement.Source.RESULT).stream())
+                        && Stream.concat(
+                                        told.from(Statement.Source.AUDIT).stream(),
+                                        told.from(Statement.Source.RESULT).stream())
                                 .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
                 Judge.require(isNamed, LEAVES, node);
             }
