@@ -66,7 +66,7 @@ public record UncountedWrites(DeviceReads reads) {
     /** Of a password, the device shows only that its hash is a new one. */
     private boolean isCorrected(PresentTree device, TargetSnapshot to, Edit drift) {
         String before = drift.before();
-        return before != null && HashedLeaves.mayBeHash(before)
+        return (before != null && HashedLeaves.mayBeHash(before))
                 ? !device.json(to.model(), drift.path()).equals(Optional.of(before))
                 : shows(device, to, drift.path());
     }

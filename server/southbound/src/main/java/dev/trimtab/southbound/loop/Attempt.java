@@ -24,7 +24,11 @@ public record Attempt(
         boolean isWrite,
         boolean isDoubtful,
         @Nullable Timer timer) {
-    /** @param deadline when the server undoes the goal's commit; null if that needs no confirmation, or has got it */
+    /**
+     * The use of a device's own timer.
+     *
+     * @param deadline when the server undoes the goal's commit; null if that needs no confirmation, or has got it
+     */
     public record Timer(@Nullable Instant deadline) {}
 
     public TargetSnapshot to() {

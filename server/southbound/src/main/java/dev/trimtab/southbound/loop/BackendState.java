@@ -19,7 +19,11 @@ public record BackendState(
         Delivery delivery,
         Watch watch,
         Status status) {
-    /** @param requestTimeout also how long a Set may still arrive after it has failed */
+    /**
+     * The settings that the loop depends on.
+     *
+     * @param requestTimeout also how long a Set may still arrive after it has failed
+     */
     public record Settings(BackendId id, ManagementPolicy policy, Duration requestTimeout) {
         boolean isObserved() {
             return policy.drift().policy() == ConnectionSettings.Drift.Policy.OBSERVE;

@@ -25,7 +25,11 @@ public sealed interface Command {
         CHECK
     }
 
-    /** @param hasJitter whether the time is shortened by chance, so that backends that have failed together do not retry together */
+    /**
+     * Sets the deadline of a timer, in place of its last one.
+     *
+     * @param hasJitter whether the time is shortened by chance, so that backends that have failed together do not retry together
+     */
     record StartTimer(Timer timer, Duration after, boolean hasJitter) implements Command {}
 
     record StopTimer(Timer timer) implements Command {}

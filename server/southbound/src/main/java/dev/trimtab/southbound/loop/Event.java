@@ -74,6 +74,8 @@ public sealed interface Event {
             implements OfRound {}
 
     /**
+     * The session is the known one.
+     *
      * @param hasWork whether there is something to send even without a new revision
      * @param deadline that of the provisional commit; null if that is confirmed
      */
@@ -85,6 +87,8 @@ public sealed interface Event {
             @Nullable Instant deadline) implements OfRound {}
 
     /**
+     * A backend has answered in a new session.
+     *
      * @param check null unless a device was read
      * @param untrustedProxy why no device behind its proxy is trusted unread; empty if nothing speaks against that
      * @param hasDeletions whether the drift check watches for deleted nodes
@@ -100,7 +104,11 @@ public sealed interface Event {
      */
     record Recognized(Sighting seen, DeviceRecognition.@Nullable Answer answer, boolean hasNewDifferences) {}
 
-    /** @param who null unless a device was read */
+    /**
+     * The result of a comparison.
+     *
+     * @param who null unless a device was read
+     */
     record Check(Observed observed, @Nullable Recognized who, Coverage coverage) {
         public static Check of(Observed observed) {
             return new Check(observed, null, Coverage.NONE);
@@ -124,6 +132,8 @@ public sealed interface Event {
     record Fenced(Greeted greeted, boolean isAccepted) implements OfRound {}
 
     /**
+     * The next part of a goal is known.
+     *
      * @param asked the goal of which a part was chosen
      * @param original the target's own configuration, if the device gets something else of it
      * @param rolledBack the confirmed commits that the device has undone while it was away
@@ -139,7 +149,11 @@ public sealed interface Event {
             boolean hasEffects)
             implements OfRound {}
 
-    /** @param leftBehind the nodes of the commit that the device still has */
+    /**
+     * A confirmed commit that was undone while the device was away.
+     *
+     * @param leftBehind the nodes of the commit that the device still has
+     */
     record RolledBack(TargetSnapshot commit, List<Path> leftBehind, boolean isRead) {}
 
     record Planned(Attempt attempt) implements OfRound {}
@@ -162,7 +176,11 @@ public sealed interface Event {
             boolean isLost)
             implements OfRound {}
 
-    /** @param written the places that newly show the refused write; null if they cannot be read */
+    /**
+     * A device was read after its refusal.
+     *
+     * @param written the places that newly show the refused write; null if they cannot be read
+     */
     record RefusedRead(
             Command.ReadRefused command, @Nullable List<Path> written) implements OfRound {}
 
@@ -172,10 +190,16 @@ public sealed interface Event {
 
     record CommitExtended() implements OfRound {}
 
-    /** @param isCertain whether the device has answered that it has rolled the commit back */
+    /**
+     * The device's commit waits no more.
+     *
+     * @param isCertain whether the device has answered that it has rolled the commit back
+     */
     record CommitCancelled(Revision revision, boolean isCertain) implements OfRound {}
 
     /**
+     * The records of a confirmed change are stored.
+     *
      * @param steps the transactions that the change has carried
      * @param hold why the device has to be compared before it gets more; null if it need not
      * @param remark for the result, such as on saving
@@ -184,20 +208,36 @@ public sealed interface Event {
             Attempt attempt, Evidence evidence, List<Backlog.Step> steps, Hold.@Nullable Reason hold, String remark)
             implements OfRound {}
 
-    /** @param isComplete false while the backend has only a part of the revision */
+    /**
+     * The results of a confirmed change are recorded.
+     *
+     * @param isComplete false while the backend has only a part of the revision
+     */
     record Recorded(Command.RecordResults command, boolean isComplete) implements OfRound {}
 
     record ProvisionalRecorded(Delivery.Provisional commit) implements OfRound {}
 
-    /** @param isSetAside whether instances may be the cause, so that something else is to be sent at once */
+    /**
+     * The search for a refused service instance has taken its next step.
+     *
+     * @param isSetAside whether instances may be the cause, so that something else is to be sent at once
+     */
     record Isolated(Refusal refusal, boolean isSetAside) implements OfRound {}
 
-    /** @param hasMore whether a later transaction, which may mend the refused one, is to be sent at once */
+    /**
+     * A refused attempt has ended.
+     *
+     * @param hasMore whether a later transaction, which may mend the refused one, is to be sent at once
+     */
     record RefusalRecorded(Command.RecordRefusal command, boolean hasMore) implements OfRound {}
 
     record FailureExamined(BackendUnavailableException failure, boolean isLeader) implements OfRound {}
 
-    /** @param nextDue when there is more to do without a new revision; null for never */
+    /**
+     * A round has nothing more to do.
+     *
+     * @param nextDue when there is more to do without a new revision; null for never
+     */
     record RoundEnded(Command.EndRound command, @Nullable Instant nextDue) implements OfRound {}
 
     record Refused(Command.OfRound command, BackendRefusedException cause) implements OfRound {}
@@ -217,6 +257,8 @@ public sealed interface Event {
     record HeldCompared(TargetSnapshot intended, Check check, Traits traits) implements OfComparison {}
 
     /**
+     * An observed device was read.
+     *
      * @param found the configuration that the device is now known to have; null if it differs from the target's
      * @param leftOut the nodes of the model that the device has, and no import takes
      * @param problem why the differences were not imported; empty if nobody has tried
@@ -231,7 +273,11 @@ public sealed interface Event {
 
     record DeviceUnread(Observed.Unknown why) implements OfComparison {}
 
-    /** @param problem why the drift cannot be adopted; empty if it was, or if somebody was faster */
+    /**
+     * An adoption has ended.
+     *
+     * @param problem why the drift cannot be adopted; empty if it was, or if somebody was faster
+     */
     record Adopted(Command.Adopt command, String problem) implements OfComparison {}
 
     record ComparisonEnded(List<Revocation> revoked) implements OfComparison {}

@@ -76,6 +76,7 @@ public final class Runner {
             }
         }
 
+        @SuppressWarnings("WaitNotInLoop") // the caller has the loop
         private void awaitTimer() throws InterruptedException {
             long now = System.nanoTime();
             Command.Timer first = timers.entrySet().stream()

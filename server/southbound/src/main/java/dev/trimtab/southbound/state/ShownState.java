@@ -18,6 +18,10 @@ public record ShownState(
     /** The last error. Its text may have secrets. */
     public record Problem(Cause cause, String text) {}
 
-    /** @param additions how many nodes others have added, where that is no drift */
+    /**
+     * The result of the last comparison.
+     *
+     * @param additions how many nodes others have added, where that is no drift
+     */
     public record Comparison(Instant checked, int differences, int additions) {}
 }

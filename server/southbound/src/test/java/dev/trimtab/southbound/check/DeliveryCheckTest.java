@@ -160,6 +160,7 @@ class DeliveryCheckTest {
     }
 
     /** The two kinds of reads share the longest sequences, so that each shape has them with both, under different policies. */
+    @SuppressWarnings("EnumOrdinal") // any even split will do
     private static boolean hasTurn(Shape shape, Setting setting) {
         return Boolean.getBoolean("trimtab.check.both")
                 || setting.readsExactly()
