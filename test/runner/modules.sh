@@ -38,9 +38,11 @@ in_folder() { cd "$1" && exec "${@:2}"; }
 # test_module NAME MODULE TAGS [PATTERN...]: the patterns are those of dev.trimtab.testing.run.Selection.
 test_module() {
     local name=$1 module=$2 files begun=$SECONDS counts outcome=ok tuning=()
+    local optimising=(-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600)
     case $module in
         # They compute long. With the usual inlining, compiling would take as long as their tests.
-        server/engine | test/models) tuning=(-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600) ;;
+        server/engine | test/models) tuning=("${optimising[@]}") ;;
+        server/southbound) [ "$3" = "$usual_tests" ] || [ "$3" = "$quick_tests" ] || tuning=("${optimising[@]}") ;; # the exhaustive check
         # They have clusters in their JVM, whose leaders would not survive a full collection.
         server/app | server/store | test/compatibility) tuning=(-XX:-UseParallelGC -XX:+UseG1GC) ;;
     esac

@@ -52,6 +52,7 @@ class DeviceProfilesTest {
               container ports { list port { key name; leaf name { type string; } leaf mtu { type uint16; }
                 leaf up { config false; type boolean; } } }
               container host { leaf name { type string; } }
+              container filter { list rule { key id; ordered-by user; leaf id { type string; } } }
               list vlan { key id; leaf id { type uint16; } leaf name { type string; } } }""",
             "box-extra", """
             module box-extra { namespace urn:extra; prefix e; import box { prefix b; }
@@ -523,6 +524,21 @@ class DeviceProfilesTest {
                                 .at("/targets/0/status")
                                 .asText(),
                         status -> !status.equals("pending"));
+    }
+
+    @Test
+    void repeatedInsertGetsItsFirstAnswerWhileTheDeviceCannotBeRead() throws IOException {
+        try (var device = new VendorDevice(Vendor.EOS, model)) {
+            connect(device.port(), profile(Vendor.EOS));
+            String insert = body("update", "/filter/rule[id=a]", "{'id':'a'},'insert':'first'").replace('\'', '"');
+            Clients.Answer first = clients.postOnce(target, "/api/v1/transactions", insert);
+            device.refuseGets(true);
+
+            Clients.Answer repeated = clients.postOnce(target, "/api/v1/transactions", insert);
+
+            assertThat(first.status()).as("%s", first.body()).isEqualTo(201);
+            assertThat(repeated.body().path("transaction")).as("%s", repeated.body()).isEqualTo(first.body().path("transaction"));
+        }
     }
 
     @Test

@@ -31,6 +31,7 @@ import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Migrations;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -233,6 +234,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         Plan plan = attempt.plan();
         boolean isMigration = Migrations.isWaiting(state, attempt.to());
         evidence.note(plan, state, attempt::changes);
+        forgetRolledBackHashes(attempt);
         if (plan.isWhole()) {
             state.records().trusted().note(List.of(), List.of()); // its known differences are overwritten
         }
@@ -242,5 +244,20 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
         // The new model may see what an import skipped.
         return Optional.of(Hold.Reason.MIGRATION)
                 .filter(_ -> isMigration && state.policy().deletesAdditions());
+    }
+
+    /** The device no longer has the hashes that it showed for a commit which it has rolled back. */
+    private void forgetRolledBackHashes(Attempt attempt) {
+        List<DeviceMemory.Fact> outdated = attempt.changes().stream()
+                .filter(change -> change.lineage().isTimed() && change.revision().compareTo(attempt.to().revision()) < 0)
+                .flatMap(change -> change.edits().stream())
+                .flatMap(edit -> state.memory().within(edit.path()).stream())
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED
+                        && !fact.digest().isEmpty()
+                        && !attempt.plan().writes(fact.path()))
+                .toList();
+        if (!outdated.isEmpty()) {
+            state.memory().replace(outdated, List.of());
+        }
     }
 }

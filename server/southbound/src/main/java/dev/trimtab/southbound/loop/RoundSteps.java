@@ -402,6 +402,7 @@ final class RoundSteps {
         if (!session.isGreeted() || (deadline != null && !deadline.isAfter(polled.time()))) {
             next.run(new Command.CancelCommit(commit.attempt().to().revision()));
         } else if (deadline == null) {
+            next.status.pending(); // the session may be dead, and the commit gone
             next.run(new Command.ConfirmCommit(commit));
         } else if (!deadline.equals(commit.deadline())) {
             provisional = new Provisional(commit.attempt(), commit.evidence(), deadline);

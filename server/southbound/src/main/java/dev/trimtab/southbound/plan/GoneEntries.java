@@ -123,7 +123,7 @@ final class GoneEntries {
         }
     }
 
-    /** Such an undo is that of a rollout, of a confirmed commit, or of a change that the device has not taken. */
+    /** Such an undo has no preview, ends a confirmed commit, or takes back a change that the device has not taken. */
     private boolean isAutomaticUndo(LoggedChange change, List<LoggedChange> waiting) {
         return change.lineage().keepsDrift()
                 || (change.lineage().isUndo()

@@ -38,7 +38,12 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                                         told.from(Statement.Source.AUDIT).stream(),
                                         told.from(Statement.Source.RESULT).stream())
                                 .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
-                Judge.require(isNamed, LEAVES, node);
+                // A commit that had nothing to write has locked nothing, so its undo may add what a colleague has removed.
+                boolean isAdded = step.kind().isDecision()
+                        && !before.isLocked()
+                        && !before.values().has(node)
+                        && keeps.agrees(wanted, node);
+                Judge.require(isNamed || isAdded, LEAVES, node);
             }
             // A value that is written again, and then corrected within the step, shows only in the audit log.
             told.from(Statement.Source.AUDIT).stream()

@@ -56,8 +56,9 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
             LEAF            | CORRECT | false | change motd=u, colleague motd=c, false_refusal, timer
             LEAF            | CORRECT | false | timed motd=u, cut, cancel
+            UNREADABLE_SECRET | REPORT | false | import, timed user[a]/password=u, cancel, change user[a]/password=u
             MANDATORY       | CORRECT | false | change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, cancel
-            LEAF            | CORRECT | false | import, timed motd=u, cut, cancel, timer
+            LEAF            | CORRECT | false | import, timed motd=u, restart, cancel, timer
             LEAF            | REPORT | false | timed motd=u, failed_read, expire
             LEAF            | CORRECT | false | service motd=b, lost_answer, service motd=b, restart
             ORDERED_LIST    | REPORT | false | import, ignored_updates, change rule[u]/action=drop ^rule[u], undo 2

@@ -213,7 +213,7 @@ final class SimulatedServer {
         };
     }
 
-    /** The undo of a commit has no preview, and names no transaction. */
+    /** The undo of a commit has no preview. */
     private Optional<Told> cancel(boolean hasExpired) {
         Version timed = log.getLast();
         runner.store.deadline = null;
@@ -221,7 +221,7 @@ final class SimulatedServer {
         if (hasExpired) {
             line.rollBack();
         }
-        return Configurations.change(timed, log.get(log.size() - 2).values(), Lineage.UNDO)
+        return Configurations.undo(timed, log.get(log.size() - 2), timed)
                 .flatMap(undo -> deliver(() -> add(undo)));
     }
 

@@ -163,6 +163,9 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         var change = new Changes.Request(principal, operations, request.expected(), options);
         try {
             if (request.mistakes().isEmpty()) {
+                if (changes.isKeyUsed(principal, options)) { // it has made its imports, so no device is read for it
+                    return new ImportFirst.Tried(changes.commit(change), Map.of());
+                }
                 changes.importFirst().imports().requireAllReached(principal, request.valuePatterns());
                 return commit(changes, change, request.imports(), assumesImport);
             }
@@ -183,12 +186,11 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         throw refusal(request, MALFORMED, List.of());
     }
 
-    /** A request that is sent again has made its imports. */
     private static ImportFirst.Tried commit(
             Changes changes, Changes.Request change, Predicate<Operation> imports, boolean assumesImport) {
         ImportFirst first = changes.importFirst();
         List<PriorImports.Import> needed = first.imports().of(change.principal(), change.operations(), imports);
-        if (needed.isEmpty() || changes.isKeyUsed(change.principal(), change.options())) {
+        if (needed.isEmpty()) {
             return new ImportFirst.Tried(changes.commit(change), Map.of());
         }
         if (assumesImport) {
