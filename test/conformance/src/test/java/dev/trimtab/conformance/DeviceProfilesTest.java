@@ -530,14 +530,17 @@ class DeviceProfilesTest {
     void repeatedInsertGetsItsFirstAnswerWhileTheDeviceCannotBeRead() throws IOException {
         try (var device = new VendorDevice(Vendor.EOS, model)) {
             connect(device.port(), profile(Vendor.EOS));
-            String insert = body("update", "/filter/rule[id=a]", "{'id':'a'},'insert':'first'").replace('\'', '"');
+            String insert = body("update", "/filter/rule[id=a]", "{'id':'a'},'insert':'first'")
+                    .replace('\'', '"');
             Clients.Answer first = clients.postOnce(target, "/api/v1/transactions", insert);
             device.refuseGets(true);
 
             Clients.Answer repeated = clients.postOnce(target, "/api/v1/transactions", insert);
 
             assertThat(first.status()).as("%s", first.body()).isEqualTo(201);
-            assertThat(repeated.body().path("transaction")).as("%s", repeated.body()).isEqualTo(first.body().path("transaction"));
+            assertThat(repeated.body().path("transaction"))
+                    .as("%s", repeated.body())
+                    .isEqualTo(first.body().path("transaction"));
         }
     }
 

@@ -249,7 +249,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     /** The device no longer has the hashes that it showed for a commit which it has rolled back. */
     private void forgetRolledBackHashes(Attempt attempt) {
         List<DeviceMemory.Fact> outdated = attempt.changes().stream()
-                .filter(change -> change.lineage().isTimed() && change.revision().compareTo(attempt.to().revision()) < 0)
+                .filter(change -> change.lineage().isTimed()
+                        && change.revision().compareTo(attempt.to().revision()) < 0)
                 .flatMap(change -> change.edits().stream())
                 .flatMap(edit -> state.memory().within(edit.path()).stream())
                 .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED

@@ -38,7 +38,8 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                                         told.from(Statement.Source.AUDIT).stream(),
                                         told.from(Statement.Source.RESULT).stream())
                                 .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
-                // A commit that had nothing to write has locked nothing, so its undo may add what a colleague has removed.
+                // A commit that had nothing to write has locked nothing, so its undo may add what a colleague has
+                // removed.
                 boolean isAdded = step.kind().isDecision()
                         && !before.isLocked()
                         && !before.values().has(node)

@@ -221,8 +221,7 @@ final class SimulatedServer {
         if (hasExpired) {
             line.rollBack();
         }
-        return Configurations.undo(timed, log.get(log.size() - 2), timed)
-                .flatMap(undo -> deliver(() -> add(undo)));
+        return Configurations.undo(timed, log.get(log.size() - 2), timed).flatMap(undo -> deliver(() -> add(undo)));
     }
 
     private void restart() {
