@@ -155,7 +155,7 @@ final class ComparisonSteps {
                 retry(why.reason());
             }
             case Event.Adopted(Command.Adopt command, String problem) -> {
-                next.status.problem(problem);
+                next.status.notAdopted(problem);
                 end(command.pause());
             }
             case Event.ComparisonEnded(List<Revocation> found) -> {
@@ -262,7 +262,7 @@ final class ComparisonSteps {
         } else if (next.now.minus(SETTLING).isBefore(next.status.get().differed())) {
             end(RECHECK); // adopting an outdated answer would undo the change
         } else if (found.hasLostMost() || drift.edits().isEmpty()) {
-            next.status.problem(
+            next.status.notAdopted(
                     found.hasLostMost()
                             ? "the backend has lost most of its configuration; that is only taken over on request"
                             : Drift.NOT_ADOPTABLE);

@@ -149,6 +149,13 @@ final class StatusSteps {
         error = why;
     }
 
+    /** Says why drift is not adopted. A refusal keeps its own reason, which says how to go on. */
+    void notAdopted(String reason) {
+        if (phase != Phase.REFUSED) {
+            problem(reason);
+        }
+    }
+
     /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
     void unverified(Unknown why) {
         doubt = why;
