@@ -65,10 +65,10 @@ public record UncountedWrites(DeviceReads reads) {
 
     /** Of a password, the device shows only that its hash is a new one. */
     private boolean isCorrected(PresentTree device, TargetSnapshot to, Edit drift) {
-        String before = drift.before();
-        return (before != null && HashedLeaves.mayBeHash(before))
-                ? !device.json(to.model(), drift.path()).equals(Optional.of(before))
-                : shows(device, to, drift.path());
+        return shows(device, to, drift.path())
+                || device.json(to.model(), drift.path())
+                        .filter(shown -> HashedLeaves.mayBeHash(shown) && !shown.equals(drift.before()))
+                        .isPresent();
     }
 
     /** Whether the device is as one configuration at a place, and not as another. A leaf-list may have values of others too. */

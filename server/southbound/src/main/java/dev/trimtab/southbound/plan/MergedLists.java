@@ -11,6 +11,7 @@ import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -221,6 +222,21 @@ public final class MergedLists {
         }
     }
 
+    /** Leaves out the confirmed commits that were rolled back, and their undos. Together they end the sharing of no list. */
+    static List<LoggedChange> withoutCancelled(List<LoggedChange> changes) {
+        Set<Revision> timed = changes.stream()
+                .filter(change -> change.lineage().isTimed())
+                .map(LoggedChange::revision)
+                .collect(Collectors.toSet());
+        Set<Revision> cancelled = changes.stream()
+                .filter(undo -> timed.contains(undo.lineage().undone()))
+                .flatMap(undo -> Stream.of(undo.revision(), undo.lineage().undone()))
+                .collect(Collectors.toSet());
+        return changes.stream()
+                .filter(change -> !cancelled.contains(change.revision()))
+                .toList();
+    }
+
     /**
      * Notes which leaf-lists are shared once a device has some changes: nobody has written them as a whole, so the values that others add
      * there are no drift.
@@ -228,7 +244,7 @@ public final class MergedLists {
     public static void noteShared(DeliveryState state, List<LoggedChange> changes, TargetSnapshot to) {
         Set<Path> known = Set.copyOf(state.memory().paths(DeviceMemory.Kind.SHARED));
         Set<Path> shared = new HashSet<>(known);
-        for (LoggedChange change : changes) {
+        for (LoggedChange change : withoutCancelled(changes)) {
             Set<Path> merged = change.lineage().merged();
             if (state.policy().isExclusive() || (shared.isEmpty() && merged.isEmpty())) {
                 continue;

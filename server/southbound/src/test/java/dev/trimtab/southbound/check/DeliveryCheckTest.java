@@ -56,6 +56,7 @@ class DeliveryCheckTest {
             LEAF            | REPORT | false | false_refusal, change motd=u, undo 1
             LEAF            | CORRECT | false | change motd=u, colleague motd=c, false_refusal, timer
             LEAF            | CORRECT | false | timed motd=u, cut, cancel
+            LEAF_LIST       | CORRECT | false | value search[.=c], timed search[.=u], cancel
             MANDATORY       | ADOPT | false | change link[a]/kind=u, colleague -link[a], change link[a]/text=u, timer
             UNREADABLE_SECRET | REPORT | false | import, timed user[a]/password=u, cancel, change user[a]/password=u
             MANDATORY       | CORRECT | false | change link[a]/kind=u, timed -link[a], colleague link[a]/kind=c, cancel
