@@ -29,7 +29,7 @@ define_part pods-provisioning 'from an inventory to a release on that node, with
 define_part clone 'the installation from a fresh clone'
 define_part removal 'the build and the start without a feature'
 for seed in {1..10}; do
-    define_part "cluster-$seed" "30 rounds of faults in a cluster, with the seed $seed"
+    define_part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed"
 done
 
 fault_tests=(FaultsTest InSyncTest KilledServerTest RestartsTest)

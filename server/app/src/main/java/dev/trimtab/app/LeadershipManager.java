@@ -12,7 +12,6 @@ import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
-import dev.trimtab.store.raft.WorkMeter;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,8 +39,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     private final Clock clock = Clock.systemUTC();
     /** Held while services start or close. */
     private final ReentrantLock changing = new ReentrantLock(true);
-
-    private final WorkMeter work = new WorkMeter();
 
     private @Nullable Loading next;
     private volatile @Nullable Running running;
@@ -105,7 +102,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
         try {
             Running now = running;
             if (now != null && now.store().isOver()) {
-                work.begin();
                 stop();
             } else if (!closed && System.nanoTime() - retryAt >= 0) {
                 advance(now);
@@ -113,7 +109,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
         } catch (IOException | RuntimeException e) {
             failed(e);
         } finally {
-            work.end();
             changing.unlock();
         }
     }
@@ -134,7 +129,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     }
 
     private void standBy(RaftMember member, MemberStore store) throws IOException {
-        work.begin();
         var parts = new CloseStack();
         try {
             parts.keep(store.store());
@@ -153,7 +147,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     }
 
     private void lead(Running now, long term) throws IOException {
-        work.begin();
         long began = System.nanoTime();
         now.standby().transactions().awaitLog();
         if (now.termAtStart() != term && !now.standby().knowsWhatBackendsHold()) {
@@ -207,11 +200,6 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     @Override
     public String problem() {
         return problem;
-    }
-
-    @Override
-    public long progress() {
-        return work.reading();
     }
 
     @Override
