@@ -227,7 +227,7 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                 new PlantedFault(
                         "a forgotten note of what was sent",
                         Shape.LEAF,
-                        UNRESTORED,
+                        "8 applied, but",
                         Plants.without(Command.StoreRevisions.class)));
     }
 
