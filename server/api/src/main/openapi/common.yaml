@@ -122,6 +122,6 @@ components:
         selector: {type: string, maxLength: 4096, description: 'Only in a transaction, in place of `target`: each target that this label selector matches.'}
         path: {type: string, description: 'With keys, such as /site[site-id=berlin]. In a transaction, the key * is each entry that exists before it.'}
         value: {$ref: '#/components/schemas/Value'}
-        insert: {type: string, enum: [first, last, before, after], description: 'The position of the entry in a list that the user orders (RFC 8040), for create, update, replace and move.'}
-        point: {type: string, description: 'For before and after: the other entry, by its path or by the value of its only key.'}
+        insert: {type: string, enum: [first, last, before, after], description: 'The position in a list or a leaf-list that the user orders (RFC 8040): of the entry for create, update, replace and move, and of the values for add and move.'}
+        point: {type: string, description: 'For before and after: the other value, or the other entry by its path or by the value of its only key.'}
         import: {type: boolean, description: 'First imports the entries that the operation refers to and only the device has, in a transaction of their own. Add, remove and insert always do that in a transaction, and need this in a change set.'}

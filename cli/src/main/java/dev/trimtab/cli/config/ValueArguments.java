@@ -61,10 +61,10 @@ final class ValueArguments extends Arguments {
 
     private final Supplier<String> insert = option(
             "--insert WHERE",
-            "puts the entry first, last, before or after another in an ordered list; without a value, it only moves the entry");
+            "puts the entry, or the values of --add, first, last, before or after another; without a value, it only moves the entry");
 
     private final Supplier<String> point =
-            option("--point ENTRY", "with --insert before or after: the other entry, by its key or its path");
+            option("--point ENTRY", "with --insert before or after: the other value, or the other entry by its key or its path");
 
     ValueArguments(Terminal terminal) {
         this.terminal = terminal;
@@ -94,16 +94,19 @@ final class ValueArguments extends Arguments {
 
     /** The operations of {@code --remove} and {@code --add}. Each value is one text, whatever it begins with. */
     private OperationDto[] valueEdits(ModelNode at) {
-        if (valuesGiven() > 0 || replace.get() || isPlaced()) {
+        if (valuesGiven() > 0 || replace.get()) {
             throw new WrongInputException(
-                    "--add and --remove cannot be used with VALUE, a file, --replace or --insert; repeat the option for each value");
+                    "--add and --remove cannot be used with VALUE, a file or --replace; repeat the option for each value");
+        }
+        if (isPlaced() && added.get().isEmpty()) {
+            throw new WrongInputException("--insert and --point place the values of --add, and --remove has none to place");
         }
         return Stream.of(Map.entry("remove", removed.get()), Map.entry("add", added.get()))
                 .filter(edit -> !edit.getValue().isEmpty())
                 .map(edit -> {
                     ArrayNode values = JsonNodeFactory.instance.arrayNode();
                     edit.getValue().forEach(text -> values.add(TypedValues.of(scalar(text), at, Nulls.REFUSE)));
-                    return new OperationDto(edit.getKey(), path.get().text()).withValue(values);
+                    return (edit.getKey().equals("add") ? placed("add") : new OperationDto("remove", path.get().text())).withValue(values);
                 })
                 .toArray(OperationDto[]::new);
     }

@@ -88,8 +88,9 @@ class CheckSampleTest {
                     "/system/v1.0.x/system/system/credentials/credential/lab/files",
                     device.credentials(port).toString());
 
+            // netconfd hashes no password, and joins no ranges.
             for (int round = 0; round < rounds; round++) {
-                for (Shape shape : EnumSet.complementOf(EnumSet.of(Shape.UNREADABLE_SECRET))) {
+                for (Shape shape : EnumSet.complementOf(EnumSet.of(Shape.UNREADABLE_SECRET, Shape.RANGES))) {
                     repeat(Sample.random(shape, random.nextBoolean() ? Policy.REPORT : Policy.CORRECT, 6, random));
                 }
             }

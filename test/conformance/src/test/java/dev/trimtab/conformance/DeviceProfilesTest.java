@@ -275,6 +275,18 @@ class DeviceProfilesTest {
     }
 
     @Test
+    void emptyAnswerOfIosXrMeansThatItHasNothingThere() throws IOException {
+        try (var device = new VendorDevice(Vendor.IOS_XR, model)) {
+            connect(device.port(), profile(Vendor.IOS_XR));
+            applied("update", PORT, "{'mtu':9000}");
+
+            Clients.Answer answer = change("delete", PORT, "");
+
+            assertThat(answer.body().at("/targets/0/status").asText()).as("%s", answer).isEqualTo("applied");
+        }
+    }
+
+    @Test
     void sonicKeepsItsConnectionAndPromisesNeitherArbitrationNorSaving() throws IOException {
         try (var device = new VendorDevice(Vendor.SONIC, model)) {
             connect(device.port(), profile(Vendor.SONIC) + ",'telemetry':false");

@@ -142,6 +142,19 @@ class LemmingTest {
                 .untilAsserted(() -> assertThat(device.configuration(vlan))
                         .contains("1010", "1040")
                         .doesNotContain("1020", "1030"));
+
+        device.configure(vlan + "/trunk-vlans", "[\"100..110\"]");
+        JsonNode split = send("POST", "/api/v1/transactions", edit.formatted("remove", vlan, 105));
+        await().atMost(SETTLED)
+                .untilAsserted(() -> assertThat(device.configuration(vlan)).contains("100..104", "106..110"));
+        send("POST", "/api/v1/transactions/" + split.path("transaction") + "/rollback", "");
+        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("105"));
+
+        device.configure(vlan + "/trunk-vlans", "[200]");
+        assertThat(clients.rest("POST", "/api/v1/transactions", edit.formatted("remove", vlan, 200), "")
+                        .body()
+                        .toString())
+                .contains("carries all VLANs");
     }
 
     /** lemming's reboot only sets its boot time, and keeps the connection. */

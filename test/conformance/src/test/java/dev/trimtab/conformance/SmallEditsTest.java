@@ -231,7 +231,8 @@ class SmallEditsTest {
         assertThat(refusal("add", VLANS, "'value': 5000")).contains("4094");
         assertThat(refusal("add", "/interfaces/interface[name=eth1]/mtu", "'value': 9000"))
                 .contains("is no leaf-list");
-        assertThat(refusal("add", VLANS, "'value': 30, 'insert': 'first'")).contains("are for an entry of a list");
+        assertThat(refusal("add", VLANS, "'value': 30, 'insert': 'first'")).contains("have no positions");
+        assertThat(refusal("remove", VLANS, "'value': 30, 'insert': 'first'")).contains("are for an entry of a list");
         assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'before'")).contains("needs a 'point'");
         assertThat(refusal("move", "/acl/rule[name=ssh]", "'insert': 'top'"))
                 .contains("not first, last, before or after");

@@ -113,11 +113,11 @@ public record DataKeyFile(Path path) {
 
     private record Stamp(long time, long bytes, boolean isReadable) {}
 
-    /** Reads it again whenever its time, its size or the right to read it has changed. */
+    /** Reads it now, and again whenever its time, its size or the right to read it has changed. */
     public Supplier<KeyWrapper> watch() {
         var last = new AtomicReference<Map.Entry<Stamp, KeyWrapper>>();
         File file = path.toFile();
-        return () -> {
+        Supplier<KeyWrapper> keys = () -> {
             var stamp = new Stamp(file.lastModified(), file.length(), file.canRead());
             Map.Entry<Stamp, KeyWrapper> known = last.get();
             if (known == null || !known.getKey().equals(stamp)) {
@@ -126,6 +126,12 @@ public record DataKeyFile(Path path) {
             }
             return known.getValue();
         };
+        try {
+            var _ = keys.get();
+        } catch (StartException _) {
+            // Each later call says so.
+        }
+        return keys;
     }
 
     private Optional<FileKeys> find() {

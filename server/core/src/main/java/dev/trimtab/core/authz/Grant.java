@@ -27,7 +27,7 @@ public record Grant(String role, String through, List<PathRule> rules) {
 
     Grant withCanonicalKeys(LoadedModel model) {
         Stream<PathRule> canonical =
-                rules.stream().map(rule -> new PathRule(rule.effect(), CanonicalPaths.of(model, rule.path(), null)));
+                rules.stream().map(rule -> new PathRule(rule.effect(), CanonicalPaths.meaning(model, rule.path())));
         return new Grant(
                 role,
                 through,

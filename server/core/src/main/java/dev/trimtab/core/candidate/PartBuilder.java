@@ -45,7 +45,7 @@ final class PartBuilder {
                 change.tip(),
                 change.verdict().indexes(),
                 draft::edits,
-                ValueEdits.merged(draft.steps()));
+                ValueEdits.merged(draft));
     }
 
     /** The part of a removed target. An empty tree is not validated. */

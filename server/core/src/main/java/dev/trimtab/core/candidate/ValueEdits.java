@@ -3,19 +3,18 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Carries out the operations that add values to a leaf-list, or remove them. */
 final class ValueEdits {
@@ -34,18 +33,11 @@ final class ValueEdits {
     /** Where defaults are in use, they are the other values. */
     static void execute(Operation.Values operation, Step.Write step, LoadedModel model, TreeDraft draft) {
         SchemaNode schema = step.at().schema();
-        Function<Object, String> text = value -> Mask.textOf(schema, value);
         List<Object> named = LeafLists.values(schema, step.node());
         List<Object> present =
                 LeafLists.values(schema, draft.read(step.at().id()).orElse(null));
-        List<Object> next = operation.isRemoval()
-                ? LeafLists.merged(present, named, List.of(), text)
-                : LeafLists.merged(
-                        present,
-                        present,
-                        Stream.concat(present.stream(), named.stream()).toList(),
-                        text);
-        if (next.size() == present.size()) {
+        List<Object> next = operation.appliedTo(schema, present, named);
+        if (next.equals(present)) {
             return;
         }
         if (next.isEmpty() && !schema.defaults().isEmpty()) {
@@ -56,8 +48,9 @@ final class ValueEdits {
         TreeEdits.merge(draft, model, step.at(), LeafLists.node(schema, next));
     }
 
-    /** The leaf-lists in which some steps only add and remove values. */
-    static Set<Path> merged(List<Step> steps) {
+    /** The leaf-lists in which a draft only adds and removes values. */
+    static Set<Path> merged(TargetDraft draft) {
+        List<Step> steps = draft.steps();
         List<Step> values = steps.stream()
                 .filter(step -> step.operation() instanceof Operation.Values)
                 .toList();
@@ -76,7 +69,18 @@ final class ValueEdits {
                 .map(step -> ((Step.Write) step).at())
                 .filter(list ->
                         !written.names(list.id()) && replaced.stream().noneMatch(above -> above.covers(list.path())))
+                .filter(list -> others.stream().noneMatch(Step.Move.class::isInstance) || keepsOrder(list, draft))
                 .map(Instance::path)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean keepsOrder(Instance list, TargetDraft draft) {
+        NormalizedNode before =
+                draft.baseSnapshot().snapshot().readNode(list.id()).orElse(null);
+        NormalizedNode after = TreeEdits.after(draft.validated().modification())
+                .readNode(list.id())
+                .orElse(null);
+        return Meanings.keepsOrder(
+                list.schema(), LeafLists.values(list.schema(), before), LeafLists.values(list.schema(), after));
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.command;
 
+import java.util.List;
+
 /**
  * A client's name for one change, so that a repeated request changes nothing twice.
  *
@@ -10,8 +12,11 @@ public record IdempotencyKey(String text, String digest) {
     public static final IdempotencyKey NONE = new IdempotencyKey("", "");
 
     public static IdempotencyKey of(Command command) {
-        String text = command.idempotencyKey();
-        return text.isEmpty() ? NONE : new IdempotencyKey(text, OperationsDigest.of(command.operations()));
+        return of(command.idempotencyKey(), command.operations());
+    }
+
+    public static IdempotencyKey of(String text, List<Operation> operations) {
+        return text.isEmpty() ? NONE : new IdempotencyKey(text, OperationsDigest.of(operations));
     }
 
     /** The operations of a rollback depend on the moment, so its key stands for the transaction that it undoes. */

@@ -4,20 +4,29 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -26,11 +35,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /**
- * The position that an entry is to have in a list that the user orders. Source: RFC 8040, sections 4.8.5 and 4.8.6.
+ * The position that an entry or some values are to have in a list or a leaf-list that the user orders. Source: RFC 8040, sections 4.8.5 and 4.8.6.
  *
- * @param point the other entry, by its path or by the value of its only key; empty for the first and the last position
+ * @param point the other value, or the other entry by its path or by the value of its only key; empty for the first and the last position
+ * @param values those that move in a leaf-list; empty for an entry
  */
-public record ListPosition(Insert insert, String point) {
+public record ListPosition(Insert insert, String point, List<String> values) {
     public enum Insert {
         FIRST,
         LAST,
@@ -46,12 +56,16 @@ public record ListPosition(Insert insert, String point) {
         if (point.isEmpty() == (insert == Insert.BEFORE || insert == Insert.AFTER)) {
             throw new IllegalArgumentException("'insert' is " + insert.word() + ", which "
                     + (point.isEmpty()
-                            ? "needs a 'point': the key or the path of the other entry"
+                            ? "needs a 'point': the other value, or the key or the path of the other entry"
                             : "takes no 'point'"));
         }
     }
 
-    /** Reads the members {@code insert} and {@code point} of an object, or throws an {@link IllegalArgumentException}. */
+    public ListPosition(Insert insert, String point) {
+        this(insert, point, List.of());
+    }
+
+    /** Reads {@code insert} and {@code point} of an operation, and the values that it adds or moves. Throws an {@link IllegalArgumentException}. */
     public static ListPosition of(JsonNode json) {
         String word = json.path("insert").asText();
         Insert insert = Stream.of(Insert.values())
@@ -63,7 +77,19 @@ public record ListPosition(Insert insert, String point) {
         if (json.path("point").isContainerNode()) {
             throw new IllegalArgumentException("'point' is no text");
         }
-        return new ListPosition(insert, json.path("point").asText(""));
+        JsonNode value = Set.of("add", "move").contains(json.path("operation").asText("move"))
+                ? json.path("value")
+                : MissingNode.getInstance();
+        List<JsonNode> values = (value.isArray() ? value.valueStream() : Stream.of(value))
+                .filter(one -> !one.isMissingNode())
+                .toList();
+        if (!values.stream().allMatch(JsonNode::isValueNode)) {
+            throw new IllegalArgumentException("only the values of a leaf-list can be the 'value' of an add or a move");
+        }
+        return new ListPosition(
+                insert,
+                json.path("point").asText(""),
+                values.stream().map(JsonNode::asText).toList());
     }
 
     /** Reads what {@link #json} has written. */
@@ -77,12 +103,20 @@ public record ListPosition(Insert insert, String point) {
 
     public String json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("insert", insert.word());
-        return (point.isEmpty() ? json : json.put("point", point)).toString();
+        if (!point.isEmpty()) {
+            json.put("point", point);
+        }
+        values.forEach(value -> json.withArrayProperty("value").add(value));
+        return json.toString();
     }
 
     /** The path of the other entry, or null if there is none. A {@code *} in its path stands for the key that {@code entry} has there. */
     public @Nullable Path pointBeside(LoadedModel model, Instance entry) {
         Path path = entry.path();
+        if (entry.schema().kind() == SchemaNode.Kind.LEAF_LIST || !values.isEmpty()) {
+            requireOrderedValues(entry);
+            return null;
+        }
         if (!entry.isEntry() || !entry.schema().orderedByUser()) {
             throw malformed(
                     path,
@@ -112,6 +146,19 @@ public record ListPosition(Insert insert, String point) {
         throw malformed(path, "the point '" + point + "' is not the path of an entry in the list of " + path);
     }
 
+    private void requireOrderedValues(Instance at) {
+        Path path = at.path();
+        if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST) {
+            throw malformed(path, path + " is no leaf-list, so a move there takes no value");
+        } else if (!Meanings.hasOrder(at.schema())) {
+            throw malformed(path, "the values of " + path + " have no positions, since the user does not order them");
+        } else if (at.schema().isSecret()) {
+            throw malformed(path, "the values of " + path + " are secret, so they cannot be placed; set the whole list");
+        } else if (values.isEmpty()) {
+            throw malformed(path, path + " is a leaf-list; to place values in it, add them with 'insert'");
+        }
+    }
+
     private static boolean isPatternOf(Path pattern, Path path) {
         return Streams.zip(
                         pattern.elements().stream(),
@@ -124,8 +171,12 @@ public record ListPosition(Insert insert, String point) {
                 .allMatch(Boolean::booleanValue);
     }
 
-    /** Moves an entry. The other entries keep their order, and all keep their annotations. */
+    /** Moves an entry or some values. The others keep their order, and all keep their annotations. */
     public void move(TreeDraft draft, Instance entry, @Nullable Instance other) {
+        if (!values.isEmpty()) {
+            moveValues(draft, entry);
+            return;
+        }
         MapEntryNode moved = require(draft, entry);
         if (other != null && other.id().equals(entry.id())) {
             throw malformed(entry.path(), entry.path() + " cannot be its own point");
@@ -135,13 +186,7 @@ public record ListPosition(Insert insert, String point) {
         List<MapEntryNode> entries = new ArrayList<>(before);
         entries.removeIf(one -> one.name().equals(moved.name()));
         int index = other == null ? 0 : entries.indexOf(require(draft, other));
-        entries.add(
-                switch (insert) {
-                    case FIRST, BEFORE -> index;
-                    case AFTER -> index + 1;
-                    case LAST -> entries.size();
-                },
-                moved);
+        entries.add(index(index, entries.size()), moved);
         if (!entries.equals(before)) {
             draft.write(
                     list,
@@ -150,6 +195,43 @@ public record ListPosition(Insert insert, String point) {
                             .withValue(entries)
                             .build());
         }
+    }
+
+    private int index(int ofPoint, int size) {
+        return switch (insert) {
+            case FIRST, BEFORE -> ofPoint;
+            case AFTER -> ofPoint + 1;
+            case LAST -> size;
+        };
+    }
+
+    private void moveValues(TreeDraft draft, Instance list) {
+        SchemaNode schema = list.schema();
+        List<Object> before = LeafLists.values(schema, draft.read(list.id()).orElse(null));
+        Map<String, Object> present = new HashMap<>();
+        before.forEach(value -> present.put(Meanings.of(schema, value), value));
+        Function<String, Object> find = text -> Optional.ofNullable(present.get(meaning(schema, text)))
+                .orElseThrow(() -> new Failure.NotFound(list.path() + " has no value '" + text + "'").asException());
+        Set<Object> moved = new LinkedHashSet<>(values.stream().map(find).toList());
+        List<Object> next = new ArrayList<>(before);
+        next.removeAll(moved);
+        int ofPoint = point.isEmpty() ? 0 : next.indexOf(find.apply(point));
+        if (ofPoint < 0) {
+            throw malformed(list.path(), "'" + point + "' cannot be its own point");
+        }
+        next.addAll(index(ofPoint, next.size()), moved);
+        if (!next.equals(before)) {
+            draft.write(list.id(), LeafLists.node(schema, next));
+        }
+    }
+
+    /** Whether a leaf-list has the point among its values. */
+    public boolean hasPointIn(SchemaNode schema, List<Object> present) {
+        return Meanings.ofAll(schema, present).contains(meaning(schema, point));
+    }
+
+    private static String meaning(SchemaNode schema, String text) {
+        return schema.type().takes(text) ? Meanings.of(schema, schema.type().parse(text)) : text;
     }
 
     private static MapEntryNode require(TreeDraft draft, Instance entry) {

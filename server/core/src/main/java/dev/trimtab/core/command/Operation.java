@@ -3,13 +3,17 @@ package dev.trimtab.core.command;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -73,12 +77,23 @@ public sealed interface Operation {
             }
         }
 
+        /** What becomes of a leaf-list. {@code named} has the values of this operation. */
+        public List<Object> appliedTo(SchemaNode schema, List<Object> present, List<Object> named) {
+            return isRemoval
+                    ? Meanings.merged(schema, present, named, List.of())
+                    : Meanings.merged(
+                            schema,
+                            present,
+                            present,
+                            Stream.concat(present.stream(), named.stream()).toList());
+        }
+
         public String verb() {
             return isRemoval ? "remove" : "add";
         }
     }
 
-    /** Gives an entry another position in a list that the user orders; a failure if it does not exist. */
+    /** Gives an entry, or some values of a leaf-list, another position in what the user orders; a failure if they do not exist. */
     record Move(TargetId target, Path path, ListPosition position) implements Operation {}
 
     /**

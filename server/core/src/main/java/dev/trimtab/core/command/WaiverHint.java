@@ -7,6 +7,8 @@ import dev.trimtab.model.Violation;
 public final class WaiverHint {
     private static final String START = " - if the rule is wrong, an administrator can waive it: ";
 
+    private static final String IMPORT = " - if only the device has that, import it first";
+
     private WaiverHint() {}
 
     public static Violation addTo(Violation violation, ModelId model, String rule) {
@@ -15,13 +17,20 @@ public final class WaiverHint {
                 violation.path(),
                 violation.rule(),
                 violation.value(),
-                violation.message() + START + command,
+                violation.message() + (isOfMissingInstance(violation) ? IMPORT : "") + START + command,
                 violation.appTag());
+    }
+
+    private static boolean isOfMissingInstance(Violation violation) {
+        return violation.rule().equals("leafref") && violation.message().endsWith("does not exist");
     }
 
     /** Where it begins in a message; the message's length if it has none. */
     public static int indexIn(String message) {
         int start = message.lastIndexOf(START + "trimtab models waive ");
-        return start < 0 ? message.length() : start;
+        if (start < 0) {
+            return message.length();
+        }
+        return message.startsWith(IMPORT, start - IMPORT.length()) ? start - IMPORT.length() : start;
     }
 }

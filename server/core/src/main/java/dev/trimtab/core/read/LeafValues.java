@@ -30,7 +30,8 @@ public final class LeafValues {
     public static boolean isSpelling(SchemaNode leaf, String text, String canonical) {
         LeafType type = leaf.type();
         return type.takes(text)
-                && type.canonical(type.normalize(type.parse(text))).equals(canonical);
+                && type.meaning(type.parse(text))
+                        .equals(type.hasSpellings() && type.takes(canonical) ? type.meaning(type.parse(canonical)) : canonical);
     }
 
     /** Whether a leaf's type is an integer or decimal. */

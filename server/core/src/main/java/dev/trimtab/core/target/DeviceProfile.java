@@ -39,6 +39,8 @@ public record DeviceProfile(
     public enum Habit {
         /** The device answers a Set that fails its commit with the status INTERNAL. */
         REFUSES_WITH_INTERNAL,
+        /** The device answers with a JSON value of no bytes where it has nothing. */
+        ANSWERS_EMPTY,
         /** The device marks deactivated nodes with metadata. */
         DEACTIVATES,
         /** The device closes a connection after five seconds without a call. */
@@ -73,7 +75,7 @@ public record DeviceProfile(
     public static DeviceProfile named(String name) {
         return switch (name) {
             case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951", "save", "by-device"));
-            case "ios-xr" -> vendor(Map.of("module-names", "first", "save", "by-device"), Habit.REFUSES_WITH_INTERNAL);
+            case "ios-xr" -> vendor(Map.of("module-names", "first", "save", "by-device"), Habit.REFUSES_WITH_INTERNAL, Habit.ANSWERS_EMPTY);
             case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
             case "eos" -> vendor(Map.of("save", "never"));
             case "junos" ->

@@ -26,6 +26,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -285,11 +286,11 @@ final class Rollback {
         Function<@Nullable String, List<Object>> values =
                 json -> LeafLists.values(schema, json == null ? null : TreeEdits.decode(present.model(), at, json));
         NormalizedNode now = present.read(at.id()).orElse(null);
-        List<Object> result = LeafLists.merged(
+        List<Object> result = Meanings.merged(
+                schema,
                 LeafLists.values(schema, now),
                 values.apply(edit instanceof Edit.Put put ? put.json() : null),
-                values.apply(edit.before()),
-                value -> Mask.textOf(schema, value));
+                values.apply(edit.before()));
         boolean isEntryGone = now == null
                 && Stream.iterate(edit.path().parent(), path -> !path.isRoot(), Path::parent)
                         .map(path -> PathResolver.resolve(present.model(), path))

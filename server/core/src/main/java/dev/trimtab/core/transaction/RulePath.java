@@ -46,7 +46,7 @@ final class RulePath {
     /** A text that is no value of the key's type is refused later. */
     private static String canonical(SchemaNode key, String text) {
         try {
-            return key.type().canonical(key.type().normalize(key.type().parse(text)));
+            return key.type().meaning(key.type().parse(text));
         } catch (InvalidValueException _) {
             return text;
         }

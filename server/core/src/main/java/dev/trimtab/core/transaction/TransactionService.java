@@ -21,6 +21,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.QuotedKeys;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.commit.CommitThread;
@@ -259,7 +260,12 @@ public final class TransactionService implements AutoCloseable {
      * @return as {@link #commit(Command)}
      */
     public CommitResult commit(Command command, BooleanSupplier abandoned) {
-        return commit(command, IdempotencyKey.of(command), AuditEvent.Action.CHANGE, abandoned);
+        return commit(command, command.operations(), abandoned);
+    }
+
+    /** The same for a command that leaves out some of the {@code requested} operations. Its idempotency key stands for all of them. */
+    public CommitResult commit(Command command, List<Operation> requested, BooleanSupplier abandoned) {
+        return commit(command, IdempotencyKey.of(command.idempotencyKey(), requested), AuditEvent.Action.CHANGE, abandoned);
     }
 
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {

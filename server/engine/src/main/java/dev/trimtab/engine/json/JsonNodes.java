@@ -353,7 +353,7 @@ final class JsonNodes {
         if (given == null && members.begin(key)) {
             members.add(key, ImmutableNodes.leafNode(key.id(), requireNonNull(wanted)));
         } else if (given != null && wanted != null && !wanted.equals(given)) {
-            if (key.type().normalize(wanted).equals(key.type().normalize(given))) {
+            if (key.type().meaning(wanted).equals(key.type().meaning(given))) {
                 members.add(key, ImmutableNodes.leafNode(key.id(), wanted)); // replaces the other spelling
                 return wanted;
             }

@@ -27,9 +27,4 @@ public enum Mask {
                 ? values.body().stream().anyMatch(value -> value.body().equals(KEPT))
                 : node.body().equals(KEPT) || node.body().equals(JSON);
     }
-
-    /** A text that is equal for equal values, also for those of a binary type and for masked ones. */
-    public static String textOf(SchemaNode schema, Object value) {
-        return value instanceof Mask ? TEXT : schema.type().canonical(value);
-    }
 }

@@ -106,7 +106,7 @@ public final class ValueReader {
         if (key.equals(given)) {
             return node;
         }
-        if (!type.takes(key) || !type.normalize(type.parse(key)).equals(type.normalize(node.body()))) {
+        if (!type.takes(key) || !type.meaning(type.parse(key)).equals(type.meaning(node.body()))) {
             throw new Failure.Malformed(
                             at.path(),
                             "key " + at.path() + " cannot be changed to '" + given + "'; write another entry")

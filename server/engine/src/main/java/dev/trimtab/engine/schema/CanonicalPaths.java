@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /**
  * Gives the keys in a client's path their canonical form (RFC 6991). A key that is stored in exactly the given spelling keeps it, so
- * that such an entry can be read and deleted. Keys of state stay as the backend reports them. Source: docs/adr/0039.
+ * that such an entry can be read and deleted. Any other key gets the spelling of a stored one that means the same. Keys of state stay as the backend reports them. Source: docs/adr/0039.
  */
 public final class CanonicalPaths {
     private final SchemaNode root;
@@ -52,6 +53,12 @@ public final class CanonicalPaths {
         return new CanonicalPaths(model.root(), stored, LeafType::normalize).path(path);
     }
 
+    /** The path with the {@linkplain LeafType#meaning meaning} of each key in its place, for comparing it with another such path. */
+    public static Path meaning(LoadedModel model, Path path) {
+        return new CanonicalPaths(model.root(), null, (type, key) -> type.hasSpellings() ? type.meaning(key) : type.normalize(key))
+                .path(path);
+    }
+
     private Path path(Path path) {
         List<PathElement> elements = new ArrayList<>(path.elements());
         SchemaNode schema = root;
@@ -59,7 +66,7 @@ public final class CanonicalPaths {
         for (int i = 0; i < elements.size(); i++) {
             PathElement element = elements.get(i);
             schema = child(schema, element.name());
-            if (schema == null || !schema.hasCanonicalForms()) {
+            if (schema == null || !hasForms(schema)) {
                 break;
             }
             node = child(node, schema);
@@ -74,9 +81,21 @@ public final class CanonicalPaths {
                 elements.set(i, new PathElement(element.name(), keys(schema, element)));
                 entry = entry(schema, elements.get(i));
             }
-            node = entry == null ? null : child(node, entry);
+            NodeIdentifierWithPredicates same = entry == null ? null : StoredKeys.find(schema, entry, node);
+            if (same != null && !same.equals(entry)) {
+                elements.set(
+                        i,
+                        new PathElement(
+                                element.name(),
+                                PathExpansion.element(schema, same).keys()));
+            }
+            node = same == null ? null : child(node, same);
         }
         return elements.equals(path.elements()) ? path : new Path(elements);
+    }
+
+    private static boolean hasForms(SchemaNode node) {
+        return node.hasCanonicalForms() || node.hasSpellings();
     }
 
     /** The rules of a policy name nodes without their modules, also where that is ambiguous. */
@@ -85,7 +104,7 @@ public final class CanonicalPaths {
         return child != null
                 ? child
                 : parent.children().stream()
-                        .filter(other -> other.name().equals(name) && other.hasCanonicalForms())
+                        .filter(other -> other.name().equals(name) && hasForms(other))
                         .findFirst()
                         .orElse(null);
     }
@@ -132,7 +151,7 @@ public final class CanonicalPaths {
 
     /** The canonical form of a value of {@code leaf}; of an instance-identifier, that of its keys. */
     public Object value(SchemaNode leaf, Object value) {
-        if (!leaf.hasCanonicalForms()) {
+        if (!hasForms(leaf)) {
             return value;
         }
         return value instanceof YangInstanceIdentifier id ? identifier(id) : form.apply(leaf.type(), value);
@@ -145,14 +164,15 @@ public final class CanonicalPaths {
      */
     public NodeIdentifierWithPredicates entry(
             SchemaNode list, NodeIdentifierWithPredicates entry, @Nullable NormalizedNode storedList) {
-        if (list.keyNodes().stream().noneMatch(SchemaNode::hasCanonicalForms) || child(storedList, entry) != null) {
+        if (list.keyNodes().stream().noneMatch(CanonicalPaths::hasForms) || child(storedList, entry) != null) {
             return entry;
         }
-        return PathResolver.entryId(
+        NodeIdentifierWithPredicates canonical = PathResolver.entryId(
                 list,
                 list.keyNodes().stream()
                         .map(key -> value(key, requireNonNull(entry.getValue(key.qname()))))
                         .toArray());
+        return Objects.requireNonNullElse(StoredKeys.find(list, canonical, storedList), canonical);
     }
 
     private YangInstanceIdentifier identifier(YangInstanceIdentifier id) {

@@ -1,24 +1,17 @@
 package dev.trimtab.engine.schema;
 
-import com.google.common.collect.Sets;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Value;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
-/** Makes nodes of leaf-lists, and merges their values. */
+/** Makes nodes of leaf-lists, and reads their values. */
 public final class LeafLists {
     private LeafLists() {}
 
@@ -60,32 +53,5 @@ public final class LeafLists {
         return node instanceof LeafSetNode<?> list
                 ? list.body().stream().<Object>map(NormalizedNode::body).toList()
                 : schema.defaults().stream().<Object>map(schema.type()::parse).toList();
-    }
-
-    /**
-     * Applies the difference between two lists to a third one, whose other values stay where they are. An added value comes before the
-     * next one in {@code to} that is present, or last.
-     *
-     * @param text tells equal values
-     */
-    public static List<Object> merged(List<?> present, List<?> from, List<?> to, Function<Object, String> text) {
-        Set<String> old = from.stream().map(text).collect(Collectors.toSet());
-        Set<String> wanted = to.stream().map(text).collect(Collectors.toSet());
-        Map<String, List<Object>> kept = new LinkedHashMap<>();
-        present.forEach(value -> kept.put(text.apply(value), List.of(value)));
-        kept.keySet().removeAll(Sets.difference(old, wanted));
-        List<Object> added = new ArrayList<>();
-        for (Object value : to) {
-            List<Object> successor = kept.get(text.apply(value));
-            if (successor != null) {
-                added.addAll(successor);
-                kept.put(text.apply(value), added);
-                added = new ArrayList<>();
-            } else if (!old.contains(text.apply(value))) {
-                added.add(value);
-            }
-        }
-        return Stream.concat(kept.values().stream().flatMap(List::stream), added.stream())
-                .toList();
     }
 }

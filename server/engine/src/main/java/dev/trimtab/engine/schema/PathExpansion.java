@@ -146,6 +146,10 @@ public final class PathExpansion {
                         .toArray();
                 entry = map.childByArg(PathResolver.entryId(list.schema(), canonical));
             }
+            if (entry == null && list.schema().hasSpellings() && followsWildcard(list, index)) {
+                var same = StoredKeys.find(list.schema(), PathResolver.entryId(list.schema(), inOrder), map);
+                entry = same == null ? null : map.childByArg(same);
+            }
             if (entry != null) {
                 visit(entry(list, entry.name()), entry, next);
             }
@@ -158,13 +162,21 @@ public final class PathExpansion {
         }
     }
 
+    /** {@link CanonicalPaths} has settled the spelling of the keys before the first wildcard. */
+    private boolean followsWildcard(Instance list, int index) {
+        return index > pattern.namedBeforeWildcard(list.schema().root());
+    }
+
     private static boolean agrees(SchemaNode list, NodeIdentifierWithPredicates entry, Map<String, Object> wanted) {
         return list.keyNodes().stream()
                 .filter(key -> wanted.containsKey(key.name()))
                 .allMatch(key -> {
                     Object value = requireNonNull(wanted.get(key.name()));
-                    Object stored = entry.getValue(key.qname());
-                    return value.equals(stored) || key.type().normalize(value).equals(stored);
+                    Object stored = requireNonNull(entry.getValue(key.qname()));
+                    return value.equals(stored)
+                            || (key.hasSpellings()
+                                    ? key.type().meaning(value).equals(key.type().meaning(stored))
+                                    : key.type().normalize(value).equals(stored));
                 });
     }
 

@@ -56,6 +56,7 @@ public final class SchemaNode {
     private boolean writeOnlyBelow;
     private boolean readableSecretsBelow;
     private boolean canonicalFormsBelow;
+    private boolean spellingsBelow;
     private boolean key;
 
     /** Null unless a marked leaf is here or below. */
@@ -99,6 +100,7 @@ public final class SchemaNode {
         readableSecretsBelow =
                 (isSecret() && !isWriteOnly) || children.stream().anyMatch(child -> child.readableSecretsBelow);
         canonicalFormsBelow = children.stream().anyMatch(SchemaNode::hasCanonicalForms);
+        spellingsBelow = children.stream().anyMatch(SchemaNode::hasSpellings);
         mergesInParts = kind() == Kind.LEAF_LIST
                 || (kind() == Kind.LIST && orderedByUser() && !keys().isEmpty())
                 || children.stream()
@@ -434,6 +436,22 @@ public final class SchemaNode {
         return (kind() == Kind.LEAF || kind() == Kind.LEAF_LIST)
                 ? config() && type().hasCanonicalForm()
                 : canonicalFormsBelow;
+    }
+
+    /** Whether this node or one below it is configuration of a type that {@link LeafType#hasSpellings has spellings}. */
+    public boolean hasSpellings() {
+        return (kind() == Kind.LEAF || kind() == Kind.LEAF_LIST) ? config() && type().hasSpellings() : spellingsBelow;
+    }
+
+    /** Whether it repeats a key of its entry: OpenConfig's keys refer to a leaf of the same name below. */
+    public boolean repeatsKey() {
+        SchemaNode list = parent;
+        while (list != null && list.kind() != Kind.LIST) {
+            list = list.parent;
+        }
+        return list != null
+                && list.keyNodes.stream()
+                        .anyMatch(one -> one.name().equals(name()) && one.type().base() == LeafType.Base.LEAFREF);
     }
 
     /** Whether merging this node needs more than yangtools' merge: it holds a leaf-list or a choice. */

@@ -39,7 +39,7 @@ public final class CanonicalTree {
     private void convert() {
         CanonicalWalk walk;
         do {
-            walk = new CanonicalWalk(at.schema(), null, keptSpellings);
+            walk = new CanonicalWalk(at.schema(), null, keptSpellings, false);
             root = walk.of(at, stored);
             changes = walk.changes();
         } while (keep(walk.collisions()));

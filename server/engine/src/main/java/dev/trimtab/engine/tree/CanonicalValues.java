@@ -30,7 +30,7 @@ public final class CanonicalValues {
             return decoded;
         }
         SchemaNode root = at.schema().root();
-        var walk = new CanonicalWalk(root, stored, Set.of());
+        var walk = new CanonicalWalk(root, stored, Set.of(), true);
         NormalizedNode canonical = walk.of(at, node);
         SchemaNode annotated = root.annotated();
         List<MapEntryNode> annotations = annotated == null
@@ -49,12 +49,12 @@ public final class CanonicalValues {
     }
 
     /**
-     * What a backend reports or a migration makes. Entries whose keys would collide keep their spelling.
+     * What a backend reports or a migration makes. What means the same as a stored value gets its spelling. Entries whose keys would collide keep their spelling.
      *
      * @param stored the root of the configuration that it will be compared with; null where there is none
      */
     public static NormalizedNode of(Instance at, NormalizedNode node, @Nullable NormalizedNode stored) {
-        return new CanonicalWalk(at.schema().root(), stored, Set.of()).of(at, node);
+        return new CanonicalWalk(at.schema().root(), stored, Set.of(), false).of(at, node);
     }
 
     private static Violation duplicate(CanonicalWalk.Spelling spelling) {

@@ -38,6 +38,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 final class CanonicalWalk {
     private final @Nullable NormalizedNode storedRoot;
     private final CanonicalPaths forms;
+    private final boolean isOfClient;
     private final List<Spelling> changes = new ArrayList<>();
     private final List<Spelling> collisions = new ArrayList<>();
 
@@ -53,8 +54,10 @@ final class CanonicalWalk {
      *
      * @param storedRoot what is stored at the same place in the same spelling stays; null for no tree
      * @param kept spellings that stay wherever they are
+     * @param isOfClient whether a value keeps its spelling although the stored one means the same, unless a key depends on it
      */
-    CanonicalWalk(SchemaNode root, @Nullable NormalizedNode storedRoot, Set<Object> kept) {
+    CanonicalWalk(SchemaNode root, @Nullable NormalizedNode storedRoot, Set<Object> kept, boolean isOfClient) {
+        this.isOfClient = isOfClient;
         this.storedRoot = storedRoot;
         this.forms = new CanonicalPaths(
                 root,
@@ -72,7 +75,7 @@ final class CanonicalWalk {
 
     /** The value of {@code at}, whose own keys are settled already. */
     NormalizedNode of(Instance at, NormalizedNode value) {
-        if (!at.schema().hasCanonicalForms() || at.schema().isKey()) {
+        if (!isWalked(at.schema(), storedRoot)) {
             return value;
         }
         NormalizedNode stored = storedRoot == null
@@ -83,6 +86,10 @@ final class CanonicalWalk {
                 : node(at.schema(), at.path(), value, stored);
     }
 
+    private static boolean isWalked(SchemaNode schema, @Nullable NormalizedNode stored) {
+        return !schema.isKey() && (schema.hasCanonicalForms() || (stored != null && schema.hasSpellings()));
+    }
+
     /** An entry of the list of annotations, whose key is the annotated node. */
     MapEntryNode annotation(SchemaNode list, MapEntryNode entry) {
         NodeIdentifierWithPredicates name = forms.entry(list, entry.name(), null);
@@ -91,6 +98,7 @@ final class CanonicalWalk {
 
     private NormalizedNode node(SchemaNode schema, Path path, NormalizedNode node, @Nullable NormalizedNode stored) {
         return switch (node) {
+            case LeafNode<?> _, LeafSetNode<?> _ when stored != null && takesStored(schema, node, stored) -> stored;
             case LeafNode<?> leaf -> leaf.equals(stored) ? leaf : leaf(schema, path, leaf);
             case LeafSetNode<?> values -> leafList(schema, path, values, stored);
             case MapNode list -> list(schema, path, list, stored);
@@ -106,6 +114,13 @@ final class CanonicalWalk {
                         ImmutableNodes.newChoiceBuilder().withNodeIdentifier(choice.name()));
             default -> node;
         };
+    }
+
+    private boolean takesStored(SchemaNode schema, NormalizedNode value, NormalizedNode stored) {
+        return schema.hasSpellings()
+                && !value.equals(stored)
+                && (!isOfClient || schema.repeatsKey() || schema.type().base() == LeafType.Base.LEAFREF)
+                && Meanings.areSame(schema, value, stored);
     }
 
     private NormalizedNode leaf(SchemaNode schema, Path path, LeafNode<?> leaf) {
@@ -209,7 +224,7 @@ final class CanonicalWalk {
             SchemaNode schema = member instanceof ChoiceNode
                     ? parent
                     : parent.child(member.name().getNodeType());
-            if (schema != null && schema.hasCanonicalForms() && !schema.isKey()) {
+            if (schema != null && isWalked(schema, stored)) {
                 Path at = member instanceof ChoiceNode ? path : path.child(PathResolver.pathName(schema));
                 NormalizedNode canonical = node(schema, at, member, CanonicalPaths.child(stored, member.name()));
                 if (canonical != member) {

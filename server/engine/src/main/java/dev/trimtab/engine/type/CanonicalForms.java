@@ -60,7 +60,7 @@ final class CanonicalForms {
     }
 
     /** The zone stays as it is: only the device knows the number of an interface. */
-    private static String ipv6Address(String text) {
+    static String ipv6Address(String text) {
         int zone = text.indexOf('%');
         String address = zone < 0 ? text : text.substring(0, zone);
         return InetAddresses.isInetAddress(address) ? format(bytes(address)) + text.substring(address.length()) : text;

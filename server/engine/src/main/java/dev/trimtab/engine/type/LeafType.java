@@ -1,8 +1,10 @@
 package dev.trimtab.engine.type;
 
+import com.google.common.collect.Streams;
 import dev.trimtab.model.Value;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
@@ -46,6 +48,8 @@ public final class LeafType {
     private final List<LeafType> members;
     private final @Nullable UnaryOperator<String> canonicalForm;
     private final boolean hasCanonicalForm;
+    private final List<Spellings.Rule> spellings;
+    private final boolean hasRanges;
 
     public LeafType(TypeDefinition<?> definition, Base base, LeafCodec codec) {
         this(definition, base, codec, List.of());
@@ -61,6 +65,24 @@ public final class LeafType {
         this.hasCanonicalForm = canonicalForm != null
                 || codec.holds(YangInstanceIdentifier.of())
                 || members.stream().anyMatch(LeafType::hasCanonicalForm);
+        this.spellings = canonicalForm == null ? spellings(definition, base, members) : List.of();
+        this.hasRanges = (base == Base.STRING && Spellings.isRange(definition))
+                || members.stream().anyMatch(LeafType::hasRanges);
+    }
+
+    /** A string that comes first in a union also takes the names of identities, with and without their modules. */
+    private static List<Spellings.Rule> spellings(TypeDefinition<?> definition, Base base, List<LeafType> members) {
+        boolean hasText = members.stream().anyMatch(member -> member.codec.holds(""));
+        Stream<Spellings.Rule> identities = members.stream()
+                .filter(member -> hasText && member.resolved.base == Base.IDENTITYREF)
+                .map(member -> (_, text) -> member.takes(text) ? member.canonical(member.parse(text)) : text);
+        boolean isConverted = members.stream().anyMatch(LeafType::hasCanonicalForm);
+        return Streams.concat(
+                        identities,
+                        base == Base.STRING || (hasText && !isConverted) ? Spellings.of(definition) : Stream.empty(),
+                        members.stream().flatMap(member -> member.spellings.stream()))
+                .distinct()
+                .toList();
     }
 
     /** The type of a leafref whose target has the type {@code target}. */
@@ -72,6 +94,8 @@ public final class LeafType {
         this.members = List.of();
         this.canonicalForm = null;
         this.hasCanonicalForm = target.hasCanonicalForm;
+        this.spellings = target.spellings;
+        this.hasRanges = target.hasRanges;
     }
 
     /** The built-in type at the bottom; {@link Base#LEAFREF} is reported as such. */
@@ -125,6 +149,25 @@ public final class LeafType {
         }
         String canonical = resolved.canonicalText(text);
         return canonical.equals(text) || !takes(canonical) || !parse(canonical).equals(canonical) ? value : canonical;
+    }
+
+    /** Whether several spellings mean the same, and each is stored as it was written. */
+    public boolean hasSpellings() {
+        return !spellings.isEmpty();
+    }
+
+    /** Whether a value can be an {@link IdRange}, which in a leaf-list stands for each of its IDs. */
+    public boolean hasRanges() {
+        return hasRanges;
+    }
+
+    /** A text that is equal for all values that mean the same. */
+    public String meaning(Object value) {
+        String text = canonical(normalize(value));
+        for (Spellings.Rule rule : spellings) {
+            text = rule.plain(value, text);
+        }
+        return text;
     }
 
     private String canonicalText(String text) {

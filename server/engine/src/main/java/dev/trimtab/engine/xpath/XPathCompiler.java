@@ -96,6 +96,13 @@ public final class XPathCompiler {
         return xpath(targets.expr(), reads);
     }
 
+    /** The instances that the value of a leafref refers to. */
+    public List<XNode> referred(XNode leaf, LeafrefTypeDefinition type) {
+        return exprs.leafrefTargets(Place.at(leaf.schema()), type, newReads())
+                .nodes(Function.DEREF, 1)
+                .select(Context.start(leaf));
+    }
+
     /** What the existence of instances of {@code node} depends on where nothing is stored for them, or for nodes around them. */
     public XPath.Dependencies existence(XSchema node) {
         Reads reads = newReads();

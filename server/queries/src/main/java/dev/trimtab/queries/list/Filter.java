@@ -1,6 +1,9 @@
 package dev.trimtab.queries.list;
 
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.type.IdRange;
 import dev.trimtab.engine.type.LeafType;
 import java.util.Locale;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
@@ -55,11 +58,24 @@ public sealed interface Filter {
     record Compares(LeafPath leaf, Comparison comparison, LeafValue with) implements Filter {
         @Override
         public boolean matches(VisibleList sight, DataContainerNode entry) {
-            LeafType type = leaf.leaf().type();
-            return leaf.any(
-                    sight,
-                    entry,
-                    value -> comparison.holds(LeafValue.of(type, value).compareTo(with)));
+            return leaf.any(sight, entry, this::holdsOf);
+        }
+
+        /** A range satisfies it if one of its IDs does. */
+        private boolean holdsOf(Object value) {
+            SchemaNode schema = leaf.leaf();
+            LeafType type = schema.type();
+            IdRange range = type.hasRanges() ? IdRange.parse(type.canonical(value)) : null;
+            IdRange wanted = range == null ? null : IdRange.parse(with.text());
+            if (range != null && wanted != null) {
+                return comparison == Comparison.EQUAL
+                        ? range.contains(wanted)
+                        : comparison.holds(range.first() - wanted.first()) || comparison.holds(range.last() - wanted.last());
+            }
+            return comparison.holds(LeafValue.of(type, value).compareTo(with))
+                    || (comparison == Comparison.EQUAL
+                            && type.hasSpellings()
+                            && LeafValues.isSpelling(schema, with.text(), type.canonical(value)));
         }
     }
 

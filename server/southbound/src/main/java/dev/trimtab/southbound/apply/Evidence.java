@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.apply;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param leftBehind the deleted nodes that it has, or may have
  * @param drifted the configured nodes at which it keeps its own value, or has got that back
  * @param overwritten the nodes at which it had another value than the configuration
- * @param isUnread whether it could not be read back
+ * @param source from where it is known that the backend has all the rest
  */
 public record Evidence(
         List<Path> differing,
@@ -40,21 +41,34 @@ public record Evidence(
         Map<Path, LeftBehind> leftBehind,
         List<Path> drifted,
         List<Path> overwritten,
-        boolean isUnread) {
-    public static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
+        Source source) {
+    /** The weakest comes last. */
+    public enum Source {
+        READ_BACK,
+        /** An adapter, or a device without read-back, has acknowledged the change. */
+        ACKNOWLEDGEMENT,
+        /** The plan has found nothing to write. */
+        PLAN,
+        NONE
+    }
 
-    public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
-        this(differing, unknown, leftBehind, List.of(), List.of(), false);
+    /** Only the source, with nothing that speaks against it. */
+    public static Evidence from(Source source) {
+        return new Evidence(List.of(), List.of(), Map.of(), List.of(), List.of(), source);
+    }
+
+    public static Evidence ofRead(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
+        return new Evidence(differing, unknown, leftBehind, List.of(), List.of(), Source.READ_BACK);
     }
 
     /** What is known of a plan without reading the backend. */
-    public static Evidence of(Plan plan) {
+    public static Evidence of(Plan plan, Source source) {
         List<Path> unwritten = plan.reads().attributed().stream()
                 .filter(node -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, node))
                         && !Nodes.at(plan.to(), node).isEmpty())
                 .toList();
         return new Evidence(
-                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), false);
+                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), source);
     }
 
     static List<Path> overwritten(Plan plan) {
@@ -75,7 +89,7 @@ public record Evidence(
                 all,
                 Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
                 Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
-                isUnread || later.isUnread);
+                Comparators.max(source, later.source));
     }
 
     /** The part that is about the edits of one transaction. */
@@ -92,20 +106,21 @@ public record Evidence(
                                         && (isTouched.test(node)
                                                 || !node.parent().isRoot())))
                         .toList(),
-                isUnread);
+                source);
     }
 
     public TargetResult.Status status() {
         if (!differing.isEmpty() || leftBehind.containsValue(LeftBehind.KEPT)) {
             return TargetResult.Status.DIFFERS;
         }
-        return isUnread
-                        || !unknown.isEmpty()
-                        || leftBehind.containsValue(LeftBehind.NOT_SHOWN)
-                        || leftBehind.containsValue(LeftBehind.ATTRIBUTE)
-                        || leftBehind.containsValue(LeftBehind.UNRESTORED)
-                ? TargetResult.Status.NOT_VERIFIED
-                : TargetResult.Status.APPLIED;
+        return !isUnread() && unknown.isEmpty() && leftBehind.values().stream().allMatch(LeftBehind.SHARED::equals)
+                ? TargetResult.Status.APPLIED
+                : TargetResult.Status.NOT_VERIFIED;
+    }
+
+    /** Whether the backend could not be read back. */
+    public boolean isUnread() {
+        return source == Source.NONE;
     }
 
     /** Returns a remark for the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */
@@ -130,7 +145,7 @@ public record Evidence(
         if (!overwritten.isEmpty()) {
             parts.add(TargetResult.OVERWRITTEN + " at " + StateReport.listed(overwritten));
         }
-        if (isUnread) {
+        if (isUnread()) {
             parts.add("the device has confirmed it, and could not be read back");
         }
         return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
@@ -142,6 +157,9 @@ public record Evidence(
             state.records().imports().release(changes.get());
             forgetHashes(plan, state.memory());
         }
+        state.records()
+                .partial()
+                .forget(plan.to().revision(), entry -> Nodes.at(plan.to(), entry).isEmpty() && !Nodes.isWithin(entry, Set.copyOf(drifted)));
         MergedLists.noteShared(
                 state,
                 plan.restoration().hasImport()

@@ -132,14 +132,17 @@ public final class ReadBack {
             reading = patientComparison(plan, before);
         }
         boolean isRead = reading.isPresent();
+        Evidence shown = reading.map(Reading::evidence)
+                .orElseGet(() -> Evidence.from(
+                        state.policy().readsBack() ? Evidence.Source.NONE : Evidence.Source.ACKNOWLEDGEMENT));
         Evidence evidence = new Evidence(
                         List.of(),
                         List.of(),
                         unremoved(intended, plan),
                         plan.restoration().drifted(),
                         Evidence.overwritten(plan),
-                        !isRead && state.policy().readsBack())
-                .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
+                        shown.source())
+                .and(shown);
         memory.replace(
                 plan.places().stream()
                         .flatMap(place -> memory.within(place).stream())
@@ -236,7 +239,7 @@ public final class ReadBack {
                 differing.add(path);
             }
         }
-        return Optional.of(new Reading(new Evidence(differing, unknown, kept), facts));
+        return Optional.of(new Reading(Evidence.ofRead(differing, unknown, kept), facts));
     }
 
     /** A device does not hide a node that it showed before the write, or one in whose place it shows another case. */

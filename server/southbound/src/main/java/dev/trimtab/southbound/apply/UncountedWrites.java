@@ -15,6 +15,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Reads what a device has of a write that the server does not count on: one that it has refused, a confirmed commit that it should have rolled
- * back, or a correction that an adoption has overtaken. Each method returns empty if the device cannot be read.
+ * back, or a correction that an adoption has overtaken. Each method returns empty if the device cannot be read, or hides all the places.
  */
-public record UncountedWrites(DeviceReads reads) {
+public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
     /** The places that newly show what a refused plan wrote or deleted. {@code reads} must not have the plan's own answers. */
     public Optional<List<Path>> ofRefused(Plan plan) {
         TargetSnapshot to = plan.to();
@@ -86,7 +87,12 @@ public record UncountedWrites(DeviceReads reads) {
     }
 
     private Optional<PresentTree> read(List<Path> places, TargetSnapshot intended) {
-        return reads.optional(() -> reads.beforeWriting(places, intended)).filter(reads::isUnderstood);
+        boolean areHidden = !places.isEmpty()
+                && places.stream()
+                        .allMatch(place -> memory.hides(place) || memory.knows(DeviceMemory.Kind.HASHED, place, null));
+        return areHidden
+                ? Optional.empty()
+                : reads.optional(() -> reads.beforeWriting(places, intended)).filter(reads::isUnderstood);
     }
 
     /** Whether the device has all of a configuration's values at a place, or nothing where that has nothing. */

@@ -39,6 +39,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.ReadOnlyBackend;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.CorrectionPlan;
@@ -86,6 +87,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -349,9 +351,12 @@ public final class BackendController implements Controller {
     public void noteImport(TargetSnapshot after, List<Path> paths) {
         List<Path> places =
                 ImportPlan.places(after, paths).stream().map(Instance::path).toList();
-        new BackendRecords(shared.store(), id)
-                .imports()
-                .add(after.revision(), places.isEmpty() ? List.of(Path.ROOT) : places);
+        records().imports().add(after.revision(), places.isEmpty() ? List.of(Path.ROOT) : places);
+        records().partial().forget(after.revision(), entry -> places.isEmpty() || Nodes.isWithin(entry, Set.copyOf(places)));
+    }
+
+    public BackendRecords records() {
+        return new BackendRecords(shared.store(), id);
     }
 
     public DeviceConfiguration discover(TargetSnapshot present) {

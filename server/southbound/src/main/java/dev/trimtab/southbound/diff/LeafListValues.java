@@ -4,16 +4,17 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Meanings;
+import dev.trimtab.engine.type.LeafType;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -30,12 +31,7 @@ public final class LeafListValues {
 
     /** The values of one leaf-list that another one has too, in their order. */
     public static NormalizedNode common(SchemaNode schema, NormalizedNode one, NormalizedNode other) {
-        Set<String> wanted = texts(schema, other).collect(Collectors.toSet());
-        return LeafLists.node(
-                schema,
-                values(one)
-                        .filter(value -> wanted.contains(text(schema, value)))
-                        .toList());
+        return LeafLists.node(schema, Meanings.filter(schema, values(one), meanings(schema, other)::contains));
     }
 
     /** The values of a device's leaf-list that are in none of our configurations. */
@@ -45,29 +41,40 @@ public final class LeafListValues {
 
     public static Optional<NormalizedNode> without(Match list, Set<String> sent) {
         SchemaNode schema = list.instance().schema();
-        List<?> others = values(list.node())
-                .filter(value -> !sent.contains(text(schema, value)))
-                .toList();
+        List<?> others = Meanings.filter(schema, values(list.node()), meaning -> !sent.contains(meaning));
         return Optional.<NormalizedNode>of(LeafLists.node(schema, others))
                 .filter(node -> !others.isEmpty() && !Nodes.isDefault(schema, node));
     }
 
+    /** The meanings of the values that some configurations have in a leaf-list. */
     public static Set<String> sent(Instance list, List<TargetSnapshot> ours) {
-        return ours.stream()
+        Set<String> all = new HashSet<>();
+        ours.stream()
                 .flatMap(one -> Nodes.at(one, one.canonical(list.path())).stream())
-                .flatMap(sent -> texts(sent.instance().schema(), sent.node()))
-                .collect(Collectors.toSet());
+                .forEach(sent -> all.addAll(meanings(sent.instance().schema(), sent.node())));
+        return all;
     }
 
-    public static Stream<?> values(NormalizedNode node) {
-        return node instanceof LeafSetNode<?> list ? list.body().stream().map(NormalizedNode::body) : Stream.empty();
+    public static List<Object> values(NormalizedNode node) {
+        return node instanceof LeafSetNode<?> list
+                ? list.body().stream().<Object>map(NormalizedNode::body).toList()
+                : List.of();
     }
 
-    public static Stream<String> texts(SchemaNode schema, NormalizedNode list) {
-        return values(list).map(value -> text(schema, value));
+    public static Set<String> meanings(SchemaNode schema, NormalizedNode list) {
+        return Meanings.ofAll(schema, values(list));
     }
 
-    public static String text(SchemaNode schema, Object value) {
-        return value instanceof Mask ? Mask.TEXT : Notation.plain(schema.type().canonical(value));
+    /** The meanings of the values that some keys name in a leaf-list. */
+    public static Set<String> named(Instance list, Collection<NodeKey> keys) {
+        LeafType type = list.schema().type();
+        return Meanings.ofAll(
+                list.schema(),
+                keys.stream()
+                        .filter(key -> key.path().equals(list.path()))
+                        .flatMap(key -> key.value().stream())
+                        .filter(type::takes)
+                        .map(type::parse)
+                        .toList());
     }
 }

@@ -18,7 +18,6 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
@@ -226,7 +225,7 @@ public final class Nodes {
         return at(configuration, node.path()).stream().anyMatch(found -> has(found, node));
     }
 
-    /** For a value of a leaf-list, a lookup is enough, except in a union whose members have the same texts. */
+    /** For a value of a leaf-list, a lookup is enough, except in a union whose members have the same texts, and for another spelling. */
     public static boolean has(Match found, NodeKey node) {
         String wanted = node.value().orElse(null);
         if (wanted == null || !(found.node() instanceof LeafSetNode<?> list)) {
@@ -238,24 +237,16 @@ public final class Nodes {
                                         schema.qname(), schema.type().parse(wanted)))
                                 != null)
                 || list.body().stream()
-                        .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted));
+                        .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted))
+                || (schema.hasSpellings()
+                        && schema.type().takes(wanted)
+                        && LeafListValues.meanings(schema, list)
+                                .containsAll(LeafListValues.named(found.instance(), List.of(node))));
     }
 
     /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
     public static boolean repeatsKey(Match leaf) {
-        return repeatsKey(leaf.instance().schema());
-    }
-
-    /** Whether a leaf of a model repeats a key of its entry. */
-    public static boolean repeatsKey(SchemaNode schema) {
-        SchemaNode list = schema.parent();
-        while (list != null && list.kind() != SchemaNode.Kind.LIST) {
-            list = list.parent();
-        }
-        return list != null
-                && list.keyNodes().stream()
-                        .anyMatch(key ->
-                                key.name().equals(schema.name()) && key.type().base() == LeafType.Base.LEAFREF);
+        return leaf.instance().schema().repeatsKey();
     }
 
     /** A configuration of the same target and model that has nothing. */

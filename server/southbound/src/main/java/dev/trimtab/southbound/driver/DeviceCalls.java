@@ -52,7 +52,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     public record Suspects(Hold hold, Function<String, DeviceRecognition.Others> others) {}
 
     public DevicePlanner planner() {
-        return new DevicePlanner(state, new DeviceReads(state.id(), sender.backend()), term);
+        return new DevicePlanner(state, new DeviceReads(state, sender.backend()), term);
     }
 
     /** Compares the device, and finds out who it is if the hold needs to know. */
@@ -172,7 +172,7 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
     }
 
     private UncountedWrites uncounted() {
-        return new UncountedWrites(new DeviceReads(state.id(), sender.backend()));
+        return new UncountedWrites(new DeviceReads(state, sender.backend()), state.memory());
     }
 
     /** See {@link Command.ReadRefused}. */
@@ -189,8 +189,8 @@ public record DeviceCalls(DeliveryState state, ChangeSender sender, long term) {
                 .toList();
         Evidence found = uncounted()
                 .of(command.suspect(), plan.to(), places)
-                .map(shown -> new Evidence(shown, List.of(), Map.of()))
-                .orElseGet(() -> new Evidence(List.of(), places, Map.of()));
+                .map(shown -> Evidence.ofRead(shown, List.of(), Map.of()))
+                .orElseGet(() -> Evidence.ofRead(List.of(), places, Map.of()));
         return new Event.Verified(command.attempt(), command.evidence().and(found));
     }
 

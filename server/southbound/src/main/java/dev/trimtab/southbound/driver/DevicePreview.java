@@ -12,6 +12,7 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendChange;
@@ -32,6 +33,7 @@ import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Replay;
+import dev.trimtab.southbound.plan.ServiceRestrictions;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -122,7 +124,7 @@ public final class DevicePreview {
                         leftBehind(plan),
                         attributed(plan)),
                 all);
-        all.addAll(allVlans(plan));
+        all.addAll(restrictions(logged, plan));
         if (!state().policy().isExclusive()) {
             add(ownedLists(), all);
         }
@@ -332,29 +334,19 @@ public final class DevicePreview {
                 .sorted();
     }
 
-    /** In OpenConfig, a trunk without {@code trunk-vlans} allows all VLANs. So the first and the last value decide about all others. */
-    private List<BackendPreview> allVlans(Plan plan) {
-        return change.lineage().merged().stream()
-                .filter(list -> !change.lineage().isUndo()
-                        && list.elements().getLast().name().equals("trunk-vlans"))
-                .flatMap(list -> {
-                    String before = Nodes.json(plan.from().getFirst(), list).orElse(null);
-                    String next = Nodes.json(plan.to(), list).orElse(null);
-                    return (before == null) == (next == null)
-                            ? Stream.empty()
-                            : Stream.of(new BackendPreview(
-                                    state().id().name(),
-                                    "",
-                                    BackendPreview.Outcome.CHANGE,
-                                    "! " + list
-                                            + ": a trunk without this list allows all VLANs, so the port then allows "
-                                            + (next == null ? "all of them" : "only " + next) + "\n",
-                                    List.of(new Conflict(
-                                            list,
-                                            before,
-                                            Nodes.json(present, list).orElse(null),
-                                            next))));
-                })
+    /** A person's edit that would create or delete such a list is refused. For a service, the preview names it. */
+    private List<BackendPreview> restrictions(LoggedChange logged, Plan plan) {
+        return ServiceRestrictions.of(logged, plan).stream()
+                .map(one -> new BackendPreview(
+                        state().id().name(),
+                        "",
+                        BackendPreview.Outcome.CHANGE,
+                        "! " + one.list() + ": " + OptionalRestriction.effect(one.after()) + "\n",
+                        List.of(new Conflict(
+                                one.list(),
+                                one.before(),
+                                Nodes.json(present, one.list()).orElse(null),
+                                one.after()))))
                 .toList();
     }
 

@@ -354,7 +354,7 @@ final class ComparisonSteps {
             }
             next.backlog = next.backlog.confirmed(found.revision());
             if (next.status.get().isConnected()) {
-                next.status.applied(found.revision(), Verdict.Proof.UNCHANGED, false);
+                next.status.applied(found.revision(), new Verdict.Proof(), false);
             }
         }
         coverage = read.coverage();

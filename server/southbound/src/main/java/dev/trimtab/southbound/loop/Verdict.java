@@ -10,14 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Says whether a backend that has confirmed a change is known to have its whole configuration. */
 sealed interface Verdict {
-    /** The kinds of evidence. Each builds on a comparison, or on a whole configuration that was sent in this session. */
-    enum Proof implements Verdict {
-        /** The device has shown the change. An adapter, or a device without read-back, has acknowledged it. */
-        WRITTEN,
-
-        /** The backend is known to have had all of it before. */
-        UNCHANGED
-    }
+    /** It builds on a comparison, or on a whole configuration that was sent in this session, and on the evidence of each change since. */
+    record Proof() implements Verdict {}
 
     /** The backend is {@code not-verified} until a comparison has found no difference. */
     record Doubt(Observed.Unknown why) implements Verdict {}
@@ -60,7 +54,7 @@ sealed interface Verdict {
             return new Doubt(RECONNECTED); // it got only what its migration changes
         }
         if (evidence.status() == TargetResult.Status.APPLIED && !leavesDrift(plan)) {
-            return isWritten ? Proof.WRITTEN : Proof.UNCHANGED;
+            return new Proof();
         }
         return new Doubt(Observed.Unknown.UNCOMPARED);
     }

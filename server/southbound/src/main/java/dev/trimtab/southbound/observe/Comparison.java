@@ -9,10 +9,10 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.Notation;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.diff.XPathPrefixes;
 import java.util.HashSet;
@@ -152,12 +152,10 @@ public final class Comparison {
 
     public static boolean isSame(SchemaNode schema, NormalizedNode ours, NormalizedNode theirs) {
         return UserOrder.isSame(ours, theirs)
-                || (schema.kind() == Kind.LEAF
+                || (schema.kind() != Kind.ANYDATA
                         && !Mask.isIn(ours)
                         && !Mask.isIn(theirs)
-                        && Notation.isSame(
-                                schema.type().canonical(ours.body()),
-                                schema.type().canonical(theirs.body())));
+                        && Meanings.isShownAs(schema, ours, theirs));
     }
 
     /** The nodes of an earlier configuration, at and below one that is not given any more, that the device has with that very value. */

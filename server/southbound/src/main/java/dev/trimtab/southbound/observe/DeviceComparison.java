@@ -9,6 +9,7 @@ import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -162,6 +163,9 @@ public final class DeviceComparison {
             returned.addAll(
                     addOverriddenDefaults(others, state.records().imports().paths()));
         }
+        if (state.policy().correctsDrift()) {
+            returned.addAll(missingAmong(state.records().partial().paths()));
+        }
         var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope.isExclusive) {
             // No import can take a masked password.
@@ -193,6 +197,14 @@ public final class DeviceComparison {
                         && (!scope.isExclusive || present.foreign().isEmpty()),
                 deletesMost,
                 deletesMost ? Observed.Compared.tooManyDeletes(given.target()) : deactivated());
+    }
+
+    private List<Path> missingAmong(List<Path> entries) {
+        return edits.stream()
+                .filter(edit -> edit.before() == null)
+                .map(Edit::path)
+                .filter(Set.copyOf(entries)::contains)
+                .toList();
     }
 
     /** Whether a node is in another case of a choice than a configured one. A correction deletes it by writing ours. */
@@ -269,9 +281,17 @@ public final class DeviceComparison {
     private void addDifference(Edit.Put edit) {
         if (edit.before() == null && (memory.hides(edit.path()) || present.isUnreadable(edit.path()))) {
             unknown.add(edit.path());
-        } else if (!memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())) {
+        } else if (!memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before()) && !allowsAll(edit.path())) {
             edits.add(edit);
         }
+    }
+
+    /** Whether the device lacks a shared leaf-list, and so allows our values with all others. */
+    private boolean allowsAll(Path list) {
+        return memory.isShared(list)
+                && OptionalRestriction.at(given.model(), PathResolver.logged(given.model(), list))
+                        .filter(one -> one.allowsAll(present.tree()))
+                        .isPresent();
     }
 
     private void addAdditions(List<Edit.Delete> all, Predicate<Edit> isDrift) {

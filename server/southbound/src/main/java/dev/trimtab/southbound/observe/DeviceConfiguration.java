@@ -54,7 +54,7 @@ public record DeviceConfiguration(
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = now.model();
         PresentTree present =
-                reads.hashed(state.policy()).withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), null));
+                reads.hashed(state.policy()).withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), now.root()));
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
         filter.skipUnfit(present.foreign());
         var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);

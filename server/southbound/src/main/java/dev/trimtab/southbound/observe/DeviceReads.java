@@ -19,6 +19,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class DeviceReads {
 
     private final BackendId id;
     private final Backend backend;
+    private final List<TargetSnapshot> sent;
 
     /** Whether a read has timed out. */
     private boolean isSilent;
@@ -67,13 +69,23 @@ public final class DeviceReads {
     private final Set<Path> attributed = new HashSet<>();
 
     public DeviceReads(BackendId id, Backend backend) {
+        this(id, backend, List.of());
+    }
+
+    /** A view in which an entry that is no longer intended still has the spelling with which it was sent. */
+    public DeviceReads(DeliveryState state, Backend backend) {
+        this(state.id(), backend, state.sent().snapshots());
+    }
+
+    private DeviceReads(BackendId id, Backend backend, List<TargetSnapshot> sent) {
         this.id = id;
         this.backend = backend;
+        this.sent = sent;
     }
 
     /** A view of the same device at a later moment. */
     public DeviceReads again() {
-        var later = new DeviceReads(id, backend);
+        var later = new DeviceReads(id, backend, sent);
         later.isSilent = isSilent;
         return later;
     }
@@ -153,12 +165,21 @@ public final class DeviceReads {
 
     /** As {@link PresentTree#of}, and notes what is left out. */
     public PresentTree decode(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
-        PresentTree present = PresentTree.of(model, readings, intended);
+        PresentTree present = PresentTree.of(model, readings, roots(model, intended), false);
         foreign.addAll(present.foreign());
         present.foreign().stream()
                 .filter(one -> one.rule().equals(DeviceAttributes.RULE))
                 .forEach(one -> attributed.add(one.path()));
         return present;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // most often the intended configuration is the one that was sent
+    private List<NormalizedNode> roots(LoadedModel model, @Nullable NormalizedNode intended) {
+        Stream<NormalizedNode> earlier = sent.stream()
+                .filter(one -> model.root().hasSpellings() && one.model().equals(model))
+                .map(TargetSnapshot::root)
+                .filter(root -> root != intended);
+        return Stream.concat(earlier, Stream.ofNullable(intended)).toList();
     }
 
     /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
@@ -325,7 +346,7 @@ public final class DeviceReads {
     /** The device's configuration and state at a top node. */
     public PresentTree withState(LoadedModel model, SchemaNode top)
             throws BackendRefusedException, BackendUnavailableException {
-        return PresentTree.of(model, backend.readAll(top), null, true);
+        return PresentTree.of(model, backend.readAll(top), List.of(), true);
     }
 
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */

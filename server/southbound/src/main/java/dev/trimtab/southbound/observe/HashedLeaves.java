@@ -51,7 +51,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     /** Whether a device shows a mask at a node, in place of its value. */
     public boolean isMasked(Instance at, String json) {
         SchemaNode leaf = at.schema();
-        return isMask(leaf, json) && (contains(at) || (leaf.isSecret() && !Nodes.repeatsKey(leaf)));
+        return isMask(leaf, json) && (contains(at) || (leaf.isSecret() && !leaf.repeatsKey()));
     }
 
     /** NACM's rules are secret, but no passwords, and {@code *} is their wildcard. Source: RFC 8341, section 3.5.2. */

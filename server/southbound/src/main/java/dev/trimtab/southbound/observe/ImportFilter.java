@@ -116,7 +116,7 @@ final class ImportFilter {
         SchemaNode config = list.child("config");
         return config != null
                 && entry.instance().isEntry()
-                && config.children().stream().anyMatch(Nodes::repeatsKey)
+                && config.children().stream().anyMatch(SchemaNode::repeatsKey)
                 && rest.read(entry.instance().id().node(config.id())).isEmpty()
                 && isImplicit(entry, true);
     }

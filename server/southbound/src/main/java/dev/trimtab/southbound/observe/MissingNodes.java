@@ -3,127 +3,141 @@ package dev.trimtab.southbound.observe;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.model.api.ElementCountConstraint;
 import org.opendaylight.yangtools.yang.model.api.ElementCountConstraintAware;
 
 /** The nodes that some operations refer to and that a configuration lacks, and the import of those that a device has. Not thread-safe. */
 public final class MissingNodes {
-    private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:\\.\\.|-)(\\d{1,9})");
-
     private final TargetSnapshot present;
+    private final Set<Path> partial;
     private final Predicate<Path> isAllowed;
+    private final List<ResolvedEdit> edits;
+
     /** Entries and other nodes, and ordered lists as a whole. */
     private final Set<Path> places = new LinkedHashSet<>();
-    /** The values to import by themselves if the device has them. */
-    private final SetMultimap<Instance, String> values = LinkedHashMultimap.create();
+    /** The meanings of the values to import by themselves if the device has them. */
+    private final SetMultimap<Path, String> values = LinkedHashMultimap.create();
 
-    /** All values that are added or removed. A leaf-list's other values are not imported, so they remain the colleagues'. */
-    private final SetMultimap<Instance, String> named = LinkedHashMultimap.create();
-
-    private final SetMultimap<Instance, String> removed = LinkedHashMultimap.create();
+    /** The leaf-lists in which values are added or removed. Their other values are not imported, so they remain the colleagues'. */
     private final Set<Path> leafLists = new HashSet<>();
 
     /**
      * An import.
      *
+     * @param places what it takes, without the keys and required leaves around that
      * @param merged the leaf-lists that it takes for the sake of single values
+     * @param partial the entries of which it takes only the keys and the required leaves
+     * @param completed the entries that were so, and are whole afterwards
      */
-    public record Found(List<Path> places, List<Operation> operations, Set<Path> merged) {}
+    public record Found(
+            List<Path> places, List<Operation> operations, Set<Path> merged, Set<Path> partial, Set<Path> completed) {}
 
-    /** @param isAllowed selects the places that may be imported */
-    public MissingNodes(TargetSnapshot present, Predicate<Path> isAllowed) {
+    /**
+     * Finds what some operations refer to.
+     *
+     * @param partial the entries of which the configuration has only the keys and the required leaves
+     * @param isAllowed selects the places that may be imported
+     */
+    public MissingNodes(
+            TargetSnapshot present, List<Operation> operations, Set<Path> partial, Predicate<Path> isAllowed) {
         this.present = present;
+        this.partial = partial;
         this.isAllowed = isAllowed;
+        this.edits = ResolvedEdit.all(operations, present);
+        edits.forEach(this::add);
     }
 
-    public boolean isEmpty() {
-        return places.isEmpty() && values.isEmpty();
+    /** Whether the device may have something for them, or may show that one would do harm. */
+    public boolean mayConcernDevice() {
+        return !places.isEmpty()
+                || !values.isEmpty()
+                || new EditObstacles(present, present, edits).emptiesRestriction()
+                || ImportScope.refersToNothing(present, edits);
     }
 
-    /** Whether only leaf-lists are missing, and nothing around them. */
-    public boolean areOnlyLeafLists() {
-        return leafLists.containsAll(places);
+    /** Whether their meaning depends on the device. Delivery merges added values when the device answers. */
+    public boolean needsDevice() {
+        boolean onlyAdds = leafLists.containsAll(places)
+                && edits.stream().allMatch(edit -> edit.operation() instanceof Operation.Values && !edit.isRemoval());
+        return !onlyAdds && (!places.isEmpty() || !values.isEmpty());
     }
 
-    /** An operation that does not fit the model refers to nothing; the commit says what is wrong with it. */
-    public void add(Operation operation) {
-        Instance at;
-        try {
-            at = PathResolver.resolve(present.model(), present.canonical(operation.path()));
-        } catch (FailureException _) {
-            return;
-        }
-        if (!at.schema().config()) {
-            return;
-        }
-        boolean isMissing = present.read(at.id()).isEmpty();
-        if (operation instanceof Operation.Values edit) {
-            if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST) {
-                return;
-            }
+    private void add(ResolvedEdit edit) {
+        Instance at = edit.at();
+        Operation operation = edit.operation();
+        if (operation instanceof Operation.Values) {
             leafLists.add(at.path());
-            List<String> texts = texts(edit, at).toList();
-            named.putAll(at, texts);
-            removed.putAll(at, edit.isRemoval() ? texts : List.of());
         }
-        Optional<Path> entry = missingOnTheWay(at.path())
-                .filter(Nodes::isEntity)
-                .map(Instance::path)
-                .findFirst();
+        Optional<Path> entry = edited(edit);
         if (operation instanceof Operation.Move) {
             // A position is one among all entries that the device has.
-            note(entry.filter(outer -> !outer.equals(at.path()))
+            note(edit.way()
+                    .filter(outer -> UserOrder.isEntry(outer) && !outer.equals(at) && isMissing(outer))
+                    .map(Instance::path)
+                    .findFirst()
                     .orElse(at.isEntry() ? Nodes.list(at.path()) : at.path()));
+        } else if (operation instanceof Operation.Update && entry.filter(at.path()::equals).isPresent()) {
+            addEntries(edit, at.path());
         } else if (entry.isPresent()) {
             note(entry.get());
-        } else if (operation instanceof Operation.Values edit) {
-            addLeafList(edit, at, isMissing);
-        } else if (operation instanceof Operation.Delete && isMissing) {
+        } else if (operation instanceof Operation.Values) {
+            addLeafList(edit);
+        } else if (operation instanceof Operation.Delete && isMissing(at)) {
             note(at.path());
         } else if (operation.value() != null && !Nodes.isValue(at.schema())) {
-            PresentTree written = PresentTree.of(
-                    present.model(), List.of(new Backend.Reading(at.path(), operation.value())), present.root());
-            addEntries(Nodes.with(present, written.tree()), at.path());
+            addEntries(edit, at.path());
         }
+    }
+
+    /** The entry or container with presence that an operation edits, unless the configuration has all of it. A rule is edited whole. */
+    private Optional<Path> edited(ResolvedEdit edit) {
+        List<Instance> entities = edit.way().filter(Nodes::isEntity).toList();
+        return Streams.concat(
+                        entities.stream().filter(UserOrder::isEntry),
+                        entities.reversed().stream().filter(Instance::isEntry).limit(1),
+                        entities.stream().filter(entity -> !entity.isEntry()))
+                .filter(entity -> isMissing(entity) || partial.contains(entity.path()))
+                .map(Instance::path)
+                .findFirst();
     }
 
     /** In an entry, the containers around a leaf-list come with it. They have the leaves that its condition reads, such as a port's mode. */
-    private void addLeafList(Operation.Values edit, Instance at, boolean isMissing) {
+    private void addLeafList(ResolvedEdit edit) {
+        Instance at = edit.at();
         Instance first = Nodes.entityAround(present.model(), at.path())
-                .flatMap(_ -> missingOnTheWay(at.path()).findFirst())
+                .flatMap(_ -> edit.way().filter(this::isMissing).findFirst())
                 .orElse(at);
-        if (isMissing && (!first.path().equals(at.path()) || !isDivisible(at))) {
+        if (isMissing(at) && (!first.path().equals(at.path()) || !isDivisible(at))) {
             note(first.path());
-        } else if ((isMissing || edit.isRemoval()) && isAllowed.test(at.path())) {
-            Set<String> configured = LeafListValues.sent(at, List.of(present));
-            texts(edit, at).filter(value -> !configured.contains(value)).forEach(value -> values.put(at, value));
+        } else if ((isMissing(at) || edit.isRemoval()) && isAllowed.test(at.path())) {
+            values.putAll(
+                    at.path(),
+                    Sets.difference(
+                            Meanings.ofAll(at.schema(), edit.values()), LeafListValues.sent(at, List.of(present))));
         }
     }
 
@@ -137,30 +151,26 @@ public final class MissingNodes {
                                 > 0);
     }
 
-    private Stream<String> texts(Operation.Values edit, Instance at) {
-        return PresentTree.of(present.model(), List.of(new Backend.Reading(at.path(), edit.value())), present.root())
-                .tree()
-                .readNode(at.id())
-                .stream()
-                .flatMap(node -> LeafListValues.texts(at.schema(), node));
-    }
-
-    private void addEntries(TargetSnapshot written, Path pattern) {
-        for (Match node : Nodes.at(written, pattern)) {
+    /** An entry that an update only passes through, on its way to inner ones, is not edited. */
+    private void addEntries(ResolvedEdit edit, Path pattern) {
+        for (Match node : Nodes.at(edit.written(), pattern)) {
             Instance at = node.instance();
-            if (Nodes.isEntity(at) && present.read(at.id()).isEmpty()) {
+            if (Nodes.isValue(at.schema()) || at.path().hasWildcard()) {
+                continue;
+            }
+            boolean isPassed = edit.operation() instanceof Operation.Update
+                    && !UserOrder.isEntry(at)
+                    && ImportScope.onlyLeadsToEntries(edit.written(), at);
+            if (Nodes.isEntity(at) && (isMissing(at) || partial.contains(at.path())) && !isPassed) {
                 note(at.path());
-            } else if (!Nodes.isValue(at.schema()) && !at.path().hasWildcard()) {
-                addEntries(written, at.path().child(PathElement.ANY));
+            } else {
+                addEntries(edit, at.path().child(PathElement.ANY));
             }
         }
     }
 
-    /** The nodes from the top down to a path that the configuration lacks. */
-    private Stream<Instance> missingOnTheWay(Path path) {
-        return Stream.iterate(path, at -> !at.isRoot(), Path::parent).toList().reversed().stream()
-                .map(at -> PathResolver.logged(present.model(), at))
-                .filter(at -> present.read(at.id()).isEmpty());
+    private boolean isMissing(Instance at) {
+        return present.read(at.id()).isEmpty();
     }
 
     private void note(Path place) {
@@ -172,82 +182,68 @@ public final class MissingNodes {
     /** Plans the import of what a device has of them, but for what one of the {@code sent} configurations has. */
     public Found at(DeviceConfiguration found, List<TargetSnapshot> sent) {
         TargetSnapshot device = found.snapshot(present);
-        List<Instance> taken = ChangedPaths.outermost(List.copyOf(places)).stream()
-                .flatMap(place -> Nodes.at(device, place).stream())
-                .map(Match::instance)
-                .filter(at -> present.read(at.id()).isEmpty()
-                        && sent.stream()
-                                .allMatch(one -> Nodes.at(one, at.path()).isEmpty())
-                        && !at.path().hasWildcard())
-                .toList();
-        List<Path> paths = new ArrayList<>(Lists.transform(taken, Instance::path));
+        List<ResolvedEdit> shown = ResolvedEdit.all(Lists.transform(edits, ResolvedEdit::operation), device);
+        Predicate<Path> isTheirs =
+                node -> sent.stream().allMatch(one -> Nodes.at(one, node).isEmpty() || !Nodes.at(present, node).isEmpty());
+        var scope = new ImportScope(present, device, shown, isAllowed.and(isTheirs), found.isExclusive());
+        places.forEach(place -> scope.take(device.canonical(place), partial.contains(place)));
+        List<Instance> taken = scope.complete();
+        List<Path> named = new ArrayList<>(scope.named());
         List<Operation> operations = new ArrayList<>(
                 taken.isEmpty()
                         ? List.of()
                         : ImportPlan.of(found, present, taken).operations());
-        Set<Path> merged = leafLists.stream()
-                .filter(list -> Nodes.isWithin(list, Set.copyOf(paths))
-                        || Nodes.at(present, list).isEmpty())
-                .collect(Collectors.toUnmodifiableSet());
-        named.asMap().forEach((at, wanted) -> {
-            if (isDivisible(at) && Nodes.isWithin(at.path(), Set.copyOf(paths))) {
-                edit(device, at, value -> !wanted.contains(value), true).ifPresent(operations::add);
-            }
-        });
-        values.asMap().forEach((at, wanted) -> {
-            Set<String> ours = LeafListValues.sent(at, sent);
-            if (!Nodes.isWithin(at.path(), Set.copyOf(paths))) {
-                edit(device, at, value -> wanted.contains(value) && !ours.contains(value), false)
-                        .ifPresent(operation -> {
-                            paths.add(at.path());
-                            operations.add(operation);
-                        });
-            }
-        });
-        return new Found(paths, operations, merged);
+        Set<Path> paths = taken.stream().map(Instance::path).collect(Collectors.toSet());
+        Set<Path> merged = new HashSet<>();
+        shown.stream()
+                .filter(edit -> edit.operation() instanceof Operation.Values || edit.placesValues())
+                .collect(Collectors.groupingBy(ResolvedEdit::at, LinkedHashMap::new, Collectors.toList()))
+                .forEach((list, own) -> {
+                    boolean isTaken = Nodes.isWithin(list.path(), paths);
+                    Optional<Operation> more = isTaken ? withoutOthers(device, own) : someValues(device, own, sent);
+                    more.ifPresent(operations::add);
+                    more.filter(_ -> !isTaken).ifPresent(_ -> named.add(list.path()));
+                    if (isTaken || isMissing(list) || more.isPresent()) {
+                        merged.add(list.path());
+                    }
+                });
+        return new Found(named, operations, merged, scope.partial(), Set.copyOf(Sets.intersection(places, partial)));
+    }
+
+    /** Takes the values that some edits of one leaf-list do not name out of it again. A position needs all of them. */
+    private Optional<Operation> withoutOthers(TargetSnapshot device, List<ResolvedEdit> own) {
+        Instance list = own.getFirst().at();
+        Set<String> named = Meanings.ofAll(
+                list.schema(),
+                own.stream().flatMap(edit -> edit.values().stream()).toList());
+        return isDivisible(list) && own.stream().noneMatch(ResolvedEdit::placesValues)
+                ? edit(device, list, value -> !named.contains(value), true)
+                : Optional.empty();
+    }
+
+    /** Imports the values that some edits of one leaf-list name. For a position it is the device's list, unless a change of that waits. */
+    private Optional<Operation> someValues(TargetSnapshot device, List<ResolvedEdit> own, List<TargetSnapshot> sent) {
+        Instance list = own.getFirst().at();
+        if (own.stream().noneMatch(ResolvedEdit::placesValues) || !places.contains(list.path())) {
+            Set<String> wanted = Sets.difference(values.get(list.path()), LeafListValues.sent(list, sent));
+            return edit(device, list, wanted::contains, false);
+        }
+        Optional<String> configured = Nodes.json(present, list.path());
+        return Nodes.json(device, list.path())
+                .filter(json -> !configured.equals(Optional.of(json))
+                        && sent.stream().allMatch(one -> Nodes.json(one, list.path()).equals(configured)))
+                .map(json -> Operation.Replace.ofJson(present.target(), list.path(), json));
     }
 
     /** Adds or removes some of the values that a device has in a leaf-list; empty if it has none of them. */
     private Optional<Operation> edit(TargetSnapshot device, Instance at, Predicate<String> which, boolean isRemoval) {
-        List<?> some = device.read(at.id()).stream()
-                .flatMap(LeafListValues::values)
-                .filter(value -> which.test(LeafListValues.text(at.schema(), value)))
-                .toList();
-        return Optional.of(some)
-                .filter(all -> !all.isEmpty())
-                .map(all -> new Operation.Values(
+        return device.read(at.id())
+                .map(list -> Meanings.filter(at.schema(), LeafListValues.values(list), which))
+                .filter(some -> !some.isEmpty())
+                .map(some -> new Operation.Values(
                         present.target(),
                         at.path(),
-                        new Value.Json(Difference.json(at.schema(), LeafLists.node(at.schema(), all)), true),
+                        new Value.Json(Difference.json(at.schema(), LeafLists.node(at.schema(), some)), true),
                         isRemoval));
-    }
-
-    /** Why some edits of leaf-lists would not do what they seem to at a device; empty if they would. */
-    public Optional<String> mistake(TargetSnapshot device, List<Operation> all) {
-        Stream<String> absent = named.keySet().stream()
-                .flatMap(list ->
-                        missingOnTheWay(list.path()).filter(Instance::isEntry).limit(1))
-                .filter(entry ->
-                        places.contains(entry.path()) && device.read(entry.id()).isEmpty())
-                .filter(_ -> all.stream().allMatch(one -> one.value() == null || one instanceof Operation.Values))
-                .map(entry -> "neither the configuration nor the device has " + entry.path()
-                        + "; check its name, or set the entry first");
-        Stream<String> inRange = removed.entries().stream()
-                .flatMap(one -> device.read(one.getKey().id()).stream()
-                        .flatMap(list -> LeafListValues.texts(one.getKey().schema(), list))
-                        .filter(range -> includes(range, one.getValue()) && !removed.containsEntry(one.getKey(), range))
-                        .map(range -> one.getValue() + " is a part of the value " + range + " in "
-                                + one.getKey().path()
-                                + "; remove that range, and add its other parts in the same change"));
-        return Stream.concat(absent, inRange).findFirst();
-    }
-
-    /** Models write a range of VLANs as {@code 20..29} or {@code 20-29}. */
-    private static boolean includes(String range, String value) {
-        Matcher bounds = RANGE.matcher(range);
-        return bounds.matches()
-                && value.matches("\\d{1,9}")
-                && Integer.parseInt(bounds.group(1)) <= Integer.parseInt(value)
-                && Integer.parseInt(value) <= Integer.parseInt(bounds.group(2));
     }
 }

@@ -36,7 +36,7 @@ public sealed interface Observed {
      * @param unknown the nodes that the device does not show, or whose values cannot be read
      * @param kept the paths of the edits for nodes that the device has kept although it confirmed their delete
      * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again. The same
-     *     holds for values where an import had found the default in use
+     *     holds for values where an import had found the default in use, and for partly imported entries that are gone
      * @param orders the device's entries of each ordered list that one of the edits is about
      * @param hasLostMost whether it lacks most of the configuration, as after a reset
      * @param others all that others have configured in what was read

@@ -72,11 +72,11 @@ public final class PresentTree {
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */
     public static PresentTree of(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
-        return of(model, readings, intended, false);
+        return of(model, readings, Stream.ofNullable(intended).toList(), false);
     }
 
-    static PresentTree of(
-            LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended, boolean hasState) {
+    /** @param ours the roots of some configurations. What means the same as in one of them gets its spelling, and the last one wins */
+    static PresentTree of(LoadedModel model, List<Reading> readings, List<NormalizedNode> ours, boolean hasState) {
         if (readings.isEmpty()) {
             return new PresentTree(Nodes.emptyTree(model), List.of());
         }
@@ -84,26 +84,26 @@ public final class PresentTree {
         List<Violation> foreign = new ArrayList<>();
         for (Reading reading : readings) {
             try {
-                Path path = CanonicalPaths.of(model, reading.path(), intended);
+                Path path = canonical(model, reading.path(), ours);
                 Instance at = PathResolver.logged(model, path);
                 Decoded decoded = hasState
                         ? FittingReader.read(model, path, reading.value())
                         : FittingReader.readConfiguration(at, reading.value());
                 decoded.violations()
                         .forEach(one -> foreign.add(new Violation(
-                                CanonicalPaths.of(model, one.path(), intended),
+                                canonical(model, one.path(), ours),
                                 one.rule(),
                                 one.value(),
                                 one.message(),
                                 one.appTag())));
                 reading.unreadable()
                         .forEach((node, reason) -> foreign.add(
-                                new Violation(spelled(model, node, intended), UNREADABLE, null, reason, null)));
+                                new Violation(spelled(model, node, ours), UNREADABLE, null, reason, null)));
                 if (decoded.node() != null) {
 
                     NormalizedNode node = at.schema().isKey()
                             ? ImmutableNodes.leafNode(at.schema().id(), keyOf(at))
-                            : CanonicalValues.of(at, decoded.node(), intended);
+                            : canonical(at, decoded.node(), ours);
                     TreeEdits.merge(draft, model, at, node);
                 }
             } catch (FailureException e) {
@@ -119,9 +119,25 @@ public final class PresentTree {
                 TreeEdits.after(draft.finish()), foreign.stream().distinct().toList());
     }
 
-    private static Path spelled(LoadedModel model, Path node, @Nullable NormalizedNode intended) {
+    private static Path canonical(LoadedModel model, Path path, List<NormalizedNode> ours) {
+        Path canonical = ours.isEmpty() ? CanonicalPaths.of(model, path, null) : path;
+        for (NormalizedNode root : ours) {
+            canonical = CanonicalPaths.of(model, canonical, root);
+        }
+        return canonical;
+    }
+
+    private static NormalizedNode canonical(Instance at, NormalizedNode node, List<NormalizedNode> ours) {
+        NormalizedNode canonical = ours.isEmpty() ? CanonicalValues.of(at, node, null) : node;
+        for (NormalizedNode root : ours) {
+            canonical = CanonicalValues.of(at, canonical, root);
+        }
+        return canonical;
+    }
+
+    private static Path spelled(LoadedModel model, Path node, List<NormalizedNode> ours) {
         return Nodes.isKnown(model, node)
-                ? PathResolver.logged(model, CanonicalPaths.of(model, node, intended))
+                ? PathResolver.logged(model, canonical(model, node, ours))
                         .path()
                 : node;
     }

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,8 +108,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 options,
                 mayReplace);
         Set<Path> gone = entries.in(plan, goal.to(), changes);
-        if (!gone.isEmpty()) {
-            Restoration whole = restoration.lacking(gone, goal.to(), entries.overwrittenBy(gone, goal.to()));
+        Set<Path> rewritten = Sets.union(gone, twinsOfDeleted(plan));
+        if (!rewritten.isEmpty()) {
+            Restoration whole = restoration.lacking(rewritten, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
                     whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())),
                     claims,
@@ -121,6 +124,16 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                         ? goal.known().hasRefused()
                         : found.correctable(correction).size()
                                 < found.differences().count());
+    }
+
+    /** Two stored entries whose keys mean the same may be one at the device. The one that stays is written again when the other goes. */
+    private static Set<Path> twinsOfDeleted(Plan plan) {
+        TargetSnapshot to = plan.to();
+        return plan.removed().stream()
+                .filter(_ -> to.model().root().hasSpellings() && !plan.isWhole())
+                .map(to::canonical)
+                .filter(twin -> !plan.removed().contains(twin) && !Nodes.at(to, twin).isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /** The comparison was with what was sent before, so a node that it wanted gone may stay after all. */
@@ -178,7 +191,11 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 goal.waiting().whole() || (route.isWhole() && !hasImport),
                 goal.waiting().isRequestLast(),
                 writesOldValues);
-        return replayed.keeping(new KeptDrift(state, replayed.route(), reads).find(changes));
+        return replayed.keeping(
+                replayed.route().isWhole()
+                        ? new WholeExceptions(state, reads, replayed.route().to())
+                                .find(changes, goal.waiting().correction() != Correction.AUTOMATIC)
+                        : new KeptDrift(state, replayed.route(), reads).find(changes));
     }
 
     /** An exclusive device is changed like a shared one wherever a replacement would destroy something. */

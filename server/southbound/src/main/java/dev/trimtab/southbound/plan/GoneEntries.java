@@ -49,7 +49,7 @@ final class GoneEntries {
     /**
      * The outermost of them. Where drift is corrected, a small configured entry that cannot be read counts as gone.
      *
-     * @throws BackendRefusedException if the policy does not allow to write one of them again, or an entry of an ordered list may be one
+     * @throws BackendRefusedException if the policy does not allow to write one of them again, if one was only partly imported, or if such an entry or one of an ordered list may be gone
      */
     Set<Path> in(Plan plan, TargetSnapshot configuration, List<LoggedChange> changes) throws BackendRefusedException {
         if (plan.restoration().route().isWhole()
@@ -92,15 +92,34 @@ final class GoneEntries {
         List<Path> configured = gone.stream()
                 .filter(entry -> !Nodes.at(configuration, entry).isEmpty())
                 .toList();
-        if (!configured.isEmpty() && !mayRewrite) {
-            String drift = "'trimtab drift " + configuration.target();
-            throw new BackendRefusedException("nothing is sent, since the device does not show "
-                    + StateReport.listed(configured)
-                    + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
-                    + " --correct', or undo the change of that entry and accept the deletion with " + drift
-                    + " --adopt'");
+        Set<Path> partial = Set.copyOf(state.records().partial().paths());
+        if (isUnread && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
+            List<Path> unknown = configured.stream()
+                    .filter(entry -> Nodes.isWithin(entry, partial))
+                    .toList();
+            if (!unknown.isEmpty()) {
+                throw unread(unknown);
+            }
+        } else if (!isUnread && !configured.isEmpty() && (!mayRewrite || configured.stream().anyMatch(partial::contains))) {
+            throw refusal(configured, configuration);
         }
         return Set.copyOf(gone);
+    }
+
+    static BackendRefusedException refusal(List<Path> gone, TargetSnapshot configuration) {
+        String drift = "'trimtab drift " + configuration.target();
+        return new BackendRefusedException("nothing is sent, since the device does not show "
+                + StateReport.listed(gone)
+                + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
+                + " --correct', or undo the change of that entry and accept the deletion with " + drift
+                + " --adopt'");
+    }
+
+    static BackendRefusedException unread(List<Path> entries) {
+        return new BackendRefusedException(
+                "nothing is sent, since the device cannot be read, and would get only a part of "
+                        + StateReport.listed(entries)
+                        + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
     }
 
     /** A part of a rule may match everything, so an edit in one waits for a read. An automatic undo does not, since it may end an outage. */
@@ -116,10 +135,7 @@ final class GoneEntries {
                 && reads.optional(() -> reads.beforeWriting(List.of(), rules, plan.to()))
                         .isEmpty()
                 && changes.stream().noneMatch(change -> isAutomaticUndo(change, changes))) {
-            throw new BackendRefusedException(
-                    "nothing is sent, since the device cannot be read, and would get only a part of "
-                            + StateReport.listed(rules)
-                            + " if that is gone there. It is tried again each minute. A device that is never readable needs read-back off");
+            throw unread(rules);
         }
     }
 

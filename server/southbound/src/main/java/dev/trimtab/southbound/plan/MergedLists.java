@@ -2,20 +2,20 @@ package dev.trimtab.southbound.plan;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Meanings;
+import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +55,8 @@ public final class MergedLists {
     /** The lists that were not configured before their first edit. They are shared once the device has it. */
     private final Set<Path> unowned = new HashSet<>();
 
+    private final Map<Path, RestrictionEdits> restrictions = new HashMap<>();
+
     MergedLists(DeliveryState state, TargetSnapshot intended, List<LoggedChange> changes) {
         this.state = state;
         this.intended = intended;
@@ -67,6 +68,13 @@ public final class MergedLists {
                 .filter(list -> Nodes.entityAround(intended.model(), list).stream()
                         .allMatch(entry -> intended.read(entry.id()).isPresent()))
                 .forEach(list -> lists.put(list, PathResolver.logged(intended.model(), list)));
+        lists.forEach((path, at) -> OptionalRestriction.at(intended.model(), at)
+                .ifPresent(one -> restrictions.put(path, new RestrictionEdits(one))));
+    }
+
+    /** The places to read. */
+    Stream<Path> places() {
+        return Stream.concat(lists.keySet().stream(), restrictions.values().stream().map(RestrictionEdits::mode));
     }
 
     Set<Path> paths() {
@@ -74,6 +82,7 @@ public final class MergedLists {
     }
 
     void read(PresentTree present, DeviceReads reads) {
+        restrictions.values().forEach(one -> one.read(present));
         lists.forEach((path, at) -> {
             NormalizedNode node = present.tree().readNode(at.id()).orElse(null);
             boolean isHidden = !reads.isUnderstood(present)
@@ -82,7 +91,7 @@ public final class MergedLists {
                     || reads.hashed(state.policy()).isPassword(at)
                     || (reads.hashed(state.policy()).contains(at)
                             && node != null
-                            && LeafListValues.texts(at.schema(), node)
+                            && LeafListValues.meanings(at.schema(), node).stream()
                                     .anyMatch(text -> HashedLeaves.isMask('"' + text + '"')));
             if (!isHidden) {
                 shown.put(path, LeafLists.values(at.schema(), node));
@@ -101,6 +110,7 @@ public final class MergedLists {
 
         ChangedNodes changed = ChangedNodes.of(change, change.edits(), intended, _ -> false);
         Predicate<Path> isRendered = change.change().rendered();
+        restrictions.forEach((path, edits) -> edits.take(change, changed, next.getOrDefault(path, shown.get(path))));
         Maps.filterKeys(lists, changed::contains).forEach((path, at) -> {
             List<Object> before = values(changed.before(), at);
             List<Object> after = values(changed.after(), at);
@@ -155,24 +165,18 @@ public final class MergedLists {
     /** A value is removed unless the device had it earlier, and is added only if it had. */
     private static List<Object> merged(
             Instance at, List<Object> present, List<Object> before, List<Object> after, List<Object> earlier) {
-        Function<Object, String> text = value -> LeafListValues.text(at.schema(), value);
-        Set<String> old = before.stream().map(text).collect(Collectors.toSet());
-        Set<String> wanted = after.stream().map(text).collect(Collectors.toSet());
-        Set<String> added = Sets.difference(wanted, old);
-        Stream<Object> staying = earlier.stream().filter(value -> !added.contains(text.apply(value)));
-        Stream<Object> removed = before.stream().filter(value -> !wanted.contains(text.apply(value)));
-        return LeafLists.merged(present, Stream.concat(staying, removed).toList(), earlier, text);
+        SchemaNode schema = at.schema();
+        Set<String> wanted = Meanings.ofAll(schema, after);
+        Set<String> added = Sets.difference(wanted, Meanings.ofAll(schema, before));
+        List<Object> staying = Meanings.filter(schema, earlier, one -> !added.contains(one));
+        List<Object> removed = Meanings.filter(schema, before, one -> !wanted.contains(one));
+        return Meanings.merged(schema, present, Stream.concat(staying.stream(), removed.stream()).toList(), earlier);
     }
 
     /** A value that the device had before a service wanted it outlasts the service. */
     private List<Object> withPrior(Instance at, List<Object> after, List<Object> before) {
-        Set<NodeKey> prior = state.records().prior().read().keySet();
-        String parent = NodeKey.of(at.path()).parent();
-        return Stream.concat(
-                        after.stream(),
-                        before.stream()
-                                .filter(value -> prior.contains(
-                                        NodeKey.ofValue(parent, at.schema(), Mask.textOf(at.schema(), value)))))
+        Set<String> prior = LeafListValues.named(at, state.records().prior().read().keySet());
+        return Stream.concat(after.stream(), Meanings.filter(at.schema(), before, prior::contains).stream())
                 .distinct()
                 .toList();
     }
@@ -180,7 +184,7 @@ public final class MergedLists {
     /**
      * Makes a route lead from the device's lists to the merged ones. A list in an entry that is gone there is left to {@link GoneEntries}.
      *
-     * @throws BackendRefusedException if a list is to change, and the device does not tell its values
+     * @throws BackendRefusedException if a list is to change, and the device does not tell its values or the edit would do the opposite
      */
     Restoration in(Restoration restoration, GoneEntries gone) throws BackendRefusedException {
         Route route = restoration.route();
@@ -197,6 +201,9 @@ public final class MergedLists {
             if (start == null) {
                 requireUnchanged(at, route);
             } else if (gone.around(path, route.from()).isEmpty()) {
+                if (restrictions.containsKey(path)) {
+                    restrictions.get(path).requireHarmless(result);
+                }
                 if (!overwritten.containsKey(path)) {
                     starts.add(node(at, start));
                 }
@@ -205,7 +212,7 @@ public final class MergedLists {
                     ends.add(node(at, result));
                     boolean isShared =
                             state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
-                    if (!isShared || !result.containsAll(configured)) {
+                    if (!isShared || !Meanings.ofAll(at.schema(), result).containsAll(Meanings.ofAll(at.schema(), configured))) {
                         drifted.add(path);
                     }
                 }
@@ -272,7 +279,7 @@ public final class MergedLists {
     }
 
     private static boolean isSame(Instance at, List<Object> one, List<Object> other) {
-        return UserOrder.isSame(LeafLists.node(at.schema(), one), LeafLists.node(at.schema(), other));
+        return Meanings.areSame(at.schema(), LeafLists.node(at.schema(), one), LeafLists.node(at.schema(), other));
     }
 
     private static List<Object> values(TargetSnapshot configuration, Instance at) {

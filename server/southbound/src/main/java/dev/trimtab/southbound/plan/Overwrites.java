@@ -190,7 +190,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                 ? !ChangedNodes.agree(shown, changed.before(), at)
                 : state.policy().readsBack()
                         && !schema.mandatory()
-                        && !Nodes.repeatsKey(schema)
+                        && !schema.repeatsKey()
                         && !Nodes.isDefault(
                                 schema, changed.before().read(at.id()).orElseThrow());
     }

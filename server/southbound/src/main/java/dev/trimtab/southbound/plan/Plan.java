@@ -7,6 +7,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,11 +105,10 @@ public record Plan(
     /** Whether a leaf-list without an order keeps all that others have added, and gets nothing that they have deleted. */
     private boolean keepsValuesOfOthers(Node node) {
         Instance at = PathResolver.logged(to().model(), node.path());
-        if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST || at.schema().orderedByUser()) {
+        if (at.schema().kind() != SchemaNode.Kind.LEAF_LIST || Meanings.hasOrder(at.schema())) {
             return false;
         }
-        Set<String> shown = LeafListValues.texts(at.schema(), TreeEdits.decode(to().model(), at, node.text()))
-                .collect(Collectors.toSet());
+        Set<String> shown = LeafListValues.meanings(at.schema(), TreeEdits.decode(to().model(), at, node.text()));
         Set<String> sent = LeafListValues.sent(at, from());
         Set<String> next = LeafListValues.sent(at, List.of(to()));
         return !next.isEmpty()

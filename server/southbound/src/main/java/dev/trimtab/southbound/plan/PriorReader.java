@@ -3,6 +3,7 @@ package dev.trimtab.southbound.plan;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
@@ -15,12 +16,14 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -169,12 +172,28 @@ final class PriorReader {
 
     /** Our own value may have stayed on the device, as a mandatory leaf does. It replaces nothing that is saved. */
     private void saveOverwritten(NodeKey node, NormalizedNode present) {
+        configured(node.path(), present).forEach(found -> saveParts(node, found));
         configured(node.path(), present).filter(found -> Nodes.has(found, node)).forEach(found -> {
             boolean isLeaf = found.instance().schema().kind() == SchemaNode.Kind.LEAF;
             if ((!isFirst && !values.containsKey(node)) || (isLeaf && !Nodes.isIn(intended, found))) {
                 values.put(node, new Saved(isLeaf ? json(found) : "", List.of(), Cover.SERVICE));
             }
         });
+    }
+
+    /** The device may have only some IDs of a range. */
+    private void saveParts(NodeKey range, Match found) {
+        SchemaNode schema = found.instance().schema();
+        if (isFirst || range.value().isEmpty() || !schema.type().hasRanges() || Nodes.has(found, range)) {
+            return;
+        }
+        Set<String> theirs = Sets.difference(
+                LeafListValues.named(found.instance(), List.of(range)), LeafListValues.sent(found.instance(), sent));
+        for (Object part : Meanings.filter(schema, LeafListValues.values(found.node()), theirs::contains)) {
+            values.putIfAbsent(
+                    NodeKey.ofValue(range.parent(), schema, schema.type().canonical(part)),
+                    new Saved("", List.of(), Cover.SERVICE));
+        }
     }
 
     /** Saves a node that the device will delete, as it was before we wrote in it. */

@@ -4,6 +4,7 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
+import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
@@ -20,6 +21,7 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -27,6 +29,7 @@ import dev.trimtab.southbound.records.PriorPositions;
 import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.southbound.records.PriorValues.Cover;
 import dev.trimtab.southbound.records.PriorValues.Saved;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -180,10 +183,25 @@ public final class PriorState {
     private Cover cover(NodeKey node, Saved saved) {
         if ((PriorValues.isOfOwnedList(node, saved) && claims.ownsList(node.list()))
                 || covering(intended, node, saved)
-                        .anyMatch(one -> claims.within(one).findAny().isPresent())) {
+                        .anyMatch(one -> claims.within(one).findAny().isPresent())
+                || isInClaimedRange(node)) {
             return Cover.SERVICE;
         }
         return covers(intended, node, saved) ? Cover.PERSON : Cover.NOTHING;
+    }
+
+    private boolean isInClaimedRange(NodeKey value) {
+        return value.value().isPresent()
+                && Nodes.instance(intended.model(), value.path())
+                        .filter(list -> list.schema().hasSpellings()
+                                && !Collections.disjoint(
+                                        LeafListValues.named(list, List.of(value)),
+                                        LeafListValues.named(
+                                                list,
+                                                claims.within(list.path())
+                                                        .map(Claim::node)
+                                                        .toList())))
+                        .isPresent();
     }
 
     private boolean wasSentOver(NodeKey node, Saved saved) {

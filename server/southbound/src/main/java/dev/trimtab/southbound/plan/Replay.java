@@ -9,6 +9,7 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -104,7 +105,7 @@ public final class Replay {
         List<Overwrites> all = Stream.concat(unsaved.values().stream(), named.values().stream())
                 .toList();
         this.merged = new MergedLists(state, intended, changes);
-        List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.paths().stream())
+        List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.places())
                 .toList();
         Optional<PresentTree> present = places.isEmpty()
                 ? Optional.empty()
@@ -301,7 +302,7 @@ public final class Replay {
                             node.text(),
                             node.cause())
                     : node);
-            present.ifPresent(tree -> saveOrders(change, Nodes.with(intended, tree.tree())));
+            present.ifPresent(tree -> saveRestored(change, Nodes.with(intended, tree.tree())));
         }
         if (!merged.paths().isEmpty()) {
             merge(change, isFirstTry, overwrites.get());
@@ -363,28 +364,37 @@ public final class Replay {
                 || (newer.kind() == Kind.ABSENT && Nodes.isWithin(saved.path(), newer.path()));
     }
 
-    /** An undo that gives a list its earlier order overwrites the present one. */
-    private void saveOrders(LoggedChange undo, TargetSnapshot shown) {
+    /** An undo overwrites the order of a list that gets its earlier one, and the absence of a displaced node that it brings back. */
+    private void saveRestored(LoggedChange undo, TargetSnapshot shown) {
         Saving saving = requireNonNull(savings.get(undo.revision()));
         List<Node> saved = saving.nodes().orElse(List.of());
-        List<Node> orders = restores.values().stream()
-                .filter(node -> node.kind() == Kind.ORDER
-                        && UserOrder.isOther(
-                                Nodes.at(shown, node.path()),
-                                node.text().lines().toList())
-                        && saved.stream().noneMatch(other -> other.path().equals(node.path())))
-                .map(node -> ChangedNodes.order(shown, node.path(), node.cause()))
+        List<Node> more = restores.values().stream()
+                .filter(node -> saved.stream().noneMatch(other -> other.path().equals(node.path())))
+                .flatMap(node -> overwrittenBy(node, shown).stream())
                 .toList();
-        if (saving.isNew() && saving.nodes().isPresent() && !orders.isEmpty()) {
+        if (saving.isNew() && saving.nodes().isPresent() && !more.isEmpty()) {
             savings.put(
                     undo.revision(),
                     new Saving(
                             undo,
-                            Optional.of(Stream.concat(saved.stream(), orders.stream())
+                            Optional.of(Stream.concat(saved.stream(), more.stream())
                                     .toList()),
                             saving.named(),
                             true));
         }
+    }
+
+    private Optional<Node> overwrittenBy(Node restored, TargetSnapshot shown) {
+        Path path = restored.path();
+        List<Match> present = Nodes.at(shown, path);
+        if (restored.kind() == Kind.ORDER) {
+            return Optional.of(ChangedNodes.order(shown, path, restored.cause()))
+                    .filter(_ -> UserOrder.isOther(present, restored.text().lines().toList()));
+        }
+        boolean isOtherCase = restored.kind() == Kind.VALUE
+                && Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), restored.cause())).stream()
+                        .anyMatch(other -> other.path().contains(path));
+        return Optional.of(new Node(path, Kind.ABSENT, "", restored.cause())).filter(_ -> isOtherCase && present.isEmpty());
     }
 
     /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */

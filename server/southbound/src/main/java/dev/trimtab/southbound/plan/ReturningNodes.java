@@ -11,6 +11,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -104,18 +105,18 @@ final class ReturningNodes {
         Set<String> sent =
                 LeafListValues.sent(at, state.sent().confirmed().stream().toList());
         List<?> claimed = intended.read(at.id()).stream()
-                .flatMap(LeafListValues::values)
+                .flatMap(list -> LeafListValues.values(list).stream())
                 .filter(value -> !(value instanceof Mask)
                         && claims.winner(NodeKey.ofValue(
                                         parent, at.schema(), at.schema().type().canonical(value)))
                                 != null
-                        && !sent.contains(LeafListValues.text(at.schema(), value)))
+                        && !sent.containsAll(Meanings.ofAll(at.schema(), List.of(value))))
                 .toList();
         if (claimed.isEmpty()) {
             return node;
         }
         Stream<?> earlier = node.kind() == Kind.VALUE
-                ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text()))
+                ? LeafListValues.values(TreeEdits.decode(intended.model(), at, node.text())).stream()
                 : Stream.empty();
         NormalizedNode all = LeafLists.node(
                 at.schema(), Stream.concat(earlier, claimed.stream()).distinct().toList());

@@ -1,15 +1,12 @@
 package dev.trimtab.southbound.plan;
 
 import static dev.trimtab.southbound.diff.LeafListValues.isShared;
+import static dev.trimtab.southbound.diff.LeafListValues.meanings;
 import static dev.trimtab.southbound.diff.LeafListValues.sent;
-import static dev.trimtab.southbound.diff.LeafListValues.text;
-import static dev.trimtab.southbound.diff.LeafListValues.texts;
 import static dev.trimtab.southbound.diff.LeafListValues.without;
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
-import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -20,13 +17,12 @@ import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.Notation;
-import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeviceMemory;
@@ -45,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -59,7 +54,7 @@ public final class SharedLeafLists {
     private final List<TargetSnapshot> from;
     private final Basis basis;
     private final PriorPositions positions;
-    private final SetMultimap<Path, String> prior = HashMultimap.create();
+    private final Set<NodeKey> released;
     private final List<Node> keptDrift = new ArrayList<>();
     private final List<Match> shared = new ArrayList<>();
     private final Set<Path> inPlace = new HashSet<>();
@@ -75,7 +70,7 @@ public final class SharedLeafLists {
             Set<NodeKey> released,
             Basis basis,
             PriorPositions positions) {
-        released.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
+        this.released = released;
         this.device = device;
         this.from = from;
         this.basis = basis;
@@ -161,15 +156,12 @@ public final class SharedLeafLists {
         }
         NormalizedNode theirs =
                 present.tree().readNode(at.id()).orElseGet(() -> LeafLists.node(at.schema(), List.of()));
-        Set<String> lost = new HashSet<>(sent(at, from.subList(0, 1)));
-        texts(at.schema(), theirs).forEach(lost::remove);
-        List<?> wanted = LeafListValues.values(ours.node())
-                .filter(value -> !lost.contains(text(at.schema(), value)))
-                .toList();
+        Set<String> lost = Sets.difference(sent(at, from.subList(0, 1)), meanings(at.schema(), theirs));
+        List<?> wanted = Meanings.filter(at.schema(), LeafListValues.values(ours.node()), one -> !lost.contains(one));
         NormalizedNode all = merged(new Match(at, LeafLists.node(at.schema(), wanted)), theirs);
-        boolean isEmpty = LeafListValues.values(all).findAny().isEmpty();
+        boolean isEmpty = LeafListValues.values(all).isEmpty();
         String json = JsonWriter.text(at.schema(), all);
-        if (!UserOrder.isSame(all, ours.node())) {
+        if (!Meanings.areSame(at.schema(), all, ours.node())) {
             keptDrift.add(new Node(at.path(), isEmpty ? Kind.ABSENT : Kind.VALUE, json, at.path()));
         }
         return Optional.of(isEmpty ? new Edit.Delete(at.path(), "") : new Edit.Put(at.path(), json, null));
@@ -218,25 +210,29 @@ public final class SharedLeafLists {
     private NormalizedNode merged(Match ours, NormalizedNode theirs) throws BackendRefusedException {
         Instance at = ours.instance();
         Set<String> sent = ours(at);
-        Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
-        Set<String> present = texts(at.schema(), theirs).collect(Collectors.toSet());
+        Set<String> wanted = meanings(at.schema(), ours.node());
+        Set<String> present = meanings(at.schema(), theirs);
+        boolean hasRanges = at.schema().type().hasRanges();
         Iterator<?> next = LeafListValues.values(ours.node()).iterator();
         List<Object> all = new ArrayList<>();
-        LeafListValues.values(theirs).forEach(value -> {
-            String text = text(at.schema(), value);
+        List<Object> shown = hasRanges
+                ? Meanings.filter(at.schema(), LeafListValues.values(theirs), one -> !wanted.contains(one) && !sent.contains(one))
+                : LeafListValues.values(theirs);
+        shown.forEach(value -> {
+            String text = Meanings.of(at.schema(), value);
             if (wanted.contains(text) && next.hasNext()) {
                 do {
                     all.add(next.next());
-                } while (next.hasNext() && !present.contains(text(at.schema(), all.getLast())));
-            } else if (!sent.contains(text)) {
+                } while (next.hasNext() && !present.contains(Meanings.of(at.schema(), all.getLast())));
+            } else if (hasRanges || !sent.contains(text)) {
                 all.add(value);
             }
         });
         next.forEachRemaining(all::add);
         noteLeaving(at, theirs, wanted);
         NormalizedNode node = LeafLists.node(
-                at.schema(), at.schema().orderedByUser() ? withReturning(at, all, wanted, present) : all);
-        if (UserOrder.isSame(node, theirs)) {
+                at.schema(), Meanings.hasOrder(at.schema()) ? withReturning(at, all, wanted, present) : all);
+        if (Meanings.areSame(at.schema(), node, theirs)) {
             inPlace.add(at.path());
         }
         return node;
@@ -252,7 +248,7 @@ public final class SharedLeafLists {
         List<NodeKey> onDevice = new ArrayList<>();
         for (Object value : all) {
             NodeKey key = key(list, value);
-            String text = text(list.schema(), value);
+            String text = Meanings.of(list.schema(), value);
             values.put(key, value);
             (wanted.contains(text) ? ours : others).add(key);
             if (present.contains(text)) {
@@ -272,12 +268,12 @@ public final class SharedLeafLists {
 
     /** Notes where the values of services that go stand among those of others. */
     private void noteLeaving(Instance list, NormalizedNode theirs, Set<String> wanted) {
-        if (!list.schema().orderedByUser()) {
+        if (!Meanings.hasOrder(list.schema())) {
             return;
         }
         Set<String> sent = ours(list);
         Map<NodeKey, String> texts = new LinkedHashMap<>();
-        LeafListValues.values(theirs).forEach(value -> texts.put(key(list, value), text(list.schema(), value)));
+        LeafListValues.values(theirs).forEach(value -> texts.put(key(list, value), Meanings.of(list.schema(), value)));
         Predicate<NodeKey> goes = key -> sent.contains(texts.get(key)) && !wanted.contains(texts.get(key));
         positions.note(
                 texts.keySet(),
@@ -302,7 +298,7 @@ public final class SharedLeafLists {
             throws BackendRefusedException, BackendUnavailableException {
         try {
             Optional<NormalizedNode> theirs =
-                    PresentTree.of(model, device.at(list), null).tree().readNode(list.id());
+                    device.decode(model, device.at(list), null).tree().readNode(list.id());
             theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
             return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
@@ -319,6 +315,6 @@ public final class SharedLeafLists {
     }
 
     private Set<String> ours(Instance list) {
-        return Sets.difference(sent(list, from), prior.get(list.path()));
+        return Sets.difference(sent(list, from), LeafListValues.named(list, released));
     }
 }

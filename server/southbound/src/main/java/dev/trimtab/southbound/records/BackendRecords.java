@@ -7,12 +7,18 @@ import dev.trimtab.core.log.Table;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 
-/** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
+/**
+ * The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history.
+ *
+ * @param imports the paths at which all was imported
+ * @param partial the entries of which only the keys and the required leaves were
+ */
 public record BackendRecords(
         DeviceMemory memory,
         PriorValues prior,
         Deletions deletions,
         ImportedPaths imports,
+        ImportedPaths partial,
         TrustedDevice trusted,
         Table<String> unsaved) {
     public static final String OLD_HOLDS = "holds/";
@@ -26,6 +32,7 @@ public record BackendRecords(
     static final String DELETIONS = FACTS + "#deleted/";
 
     static final String IMPORTS = FACTS + "#imported/";
+    private static final String PARTIAL = FACTS + "#partial/";
     static final String SERIALS = FACTS + "#serials/";
     static final String DIFFERENCES = FACTS + "#differences/";
     private static final String UNSAVED = FACTS + "#unsaved/";
@@ -36,7 +43,8 @@ public record BackendRecords(
                 new DeviceMemory(store, backend),
                 new PriorValues(store, backend),
                 new Deletions(store, backend),
-                new ImportedPaths(store, backend),
+                new ImportedPaths(store, IMPORTS, backend),
+                new ImportedPaths(store, PARTIAL, backend),
                 new TrustedDevice(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
     }
@@ -56,6 +64,7 @@ public record BackendRecords(
                 POSITIONS,
                 DELETIONS,
                 IMPORTS,
+                PARTIAL,
                 SERIALS,
                 DIFFERENCES,
                 UNSAVED,

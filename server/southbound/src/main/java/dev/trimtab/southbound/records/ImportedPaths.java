@@ -11,10 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The paths at which all of a device's configuration was imported. Thread-safe; calls block. */
+/** The paths at which a device's configuration was imported in one way, such as whole. Thread-safe; calls block. */
 public final class ImportedPaths {
     /** Beyond this, the oldest are forgotten. */
     private static final int PATHS_MAX = 1000;
@@ -27,8 +28,8 @@ public final class ImportedPaths {
     /** @param revision the target's revision after the import */
     record Import(long revision, String path) {}
 
-    ImportedPaths(RecordStore store, BackendId backend) {
-        this.table = new Table<>(store, BackendRecords.IMPORTS, CODEC);
+    ImportedPaths(RecordStore store, String prefix, BackendId backend) {
+        this.table = new Table<>(store, prefix, CODEC);
         this.id = backend.toString();
     }
 
@@ -54,6 +55,11 @@ public final class ImportedPaths {
         update(all -> all.filter(one -> changes.stream()
                 .noneMatch(change ->
                         one.revision() > 0 && change.lineage().undone().value() == one.revision())));
+    }
+
+    /** Forgets some of the paths that were imported up to a revision. */
+    public void forget(Revision last, Predicate<Path> which) {
+        update(all -> all.filter(one -> one.revision() > last.value() || !which.test(Path.parse(one.path()))));
     }
 
     private void update(UnaryOperator<Stream<Import>> change) {

@@ -1,20 +1,20 @@
 package dev.trimtab.southbound.service;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.control.BackendController;
@@ -23,106 +23,142 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
- * Finds what has to be imported before a change, since the change refers to nodes that a device has and the configuration lacks. It reads
- * devices, and changes nothing. Thread-safe. Source: ADR 153.
+ * Finds what has to be imported before a change, since the change refers to nodes that a device has and the configuration lacks. It only
+ * reads devices. Thread-safe. Source: ADR 153.
  */
 public record PriorImports(Backends backends, ReadService reads, TransactionService transactions) {
     private static final int TARGETS_AT_ONCE = 50;
     /** A refusal waits for so many devices at most. */
     private static final int OFFERS_MAX = 20;
 
+    /** A warning names so many entries of each target. */
+    private static final int ENTRIES_MAX = 5;
+
     /**
      * The import of one target.
      *
-     * @param places the imported entries and leaf-lists
      * @param isEnforced whether the server will revert what others change there
      */
     public record Import(
-            TargetId target,
-            Revision revision,
-            Lineage lineage,
-            List<Path> places,
-            List<Operation> operations,
-            boolean isEnforced) {}
+            TargetId target, Revision revision, Lineage lineage, MissingNodes.Found found, boolean isEnforced) {
+        /** The imported entries and leaf-lists. */
+        public List<Path> places() {
+            return found.places();
+        }
+
+        public List<Operation> operations() {
+            return found.operations();
+        }
+    }
 
     /**
-     * The imports that some operations need. Adding, removing and moving always import what they refer to.
+     * Something about one target that the answer has to say.
      *
-     * @param isRequested selects the other operations that do
-     * @throws FailureException if a device cannot be read, and the meaning of an operation depends on it
+     * @param isSkip whether it is why something is left out there
+     * @param entry the keys of the entry that is left out; empty if it is about the target
      */
-    public List<Import> of(Principal principal, List<Operation> operations, Predicate<Operation> isRequested) {
-        return byTarget(operations.stream().filter(one -> isRelative(one) || isRequested.test(one)))
-                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, own -> of(principal, own)))
+    public record Remark(String text, boolean isSkip, TargetId target, String entry) {}
+
+    /**
+     * What comes before a change.
+     *
+     * @param skipped the very operations that a wildcard or a selector has led to, and that are left out
+     */
+    public record Plan(List<Import> imports, Set<Operation> skipped, List<Remark> remarks) {
+        public static final Plan NONE = new Plan(List.of(), Set.of(), List.of());
+
+        /** One sentence for each cause, with all its targets. */
+        public List<String> warnings() {
+            Map<String, SetMultimap<TargetId, String>> byCause = new LinkedHashMap<>();
+            remarks.forEach(one -> byCause.computeIfAbsent(
+                            one.text() + (one.isSkip() ? ". So nothing is changed at " : ", at "),
+                            _ -> LinkedHashMultimap.create())
+                    .put(one.target(), one.entry()));
+            return byCause.entrySet().stream()
+                    .map(cause -> cause.getValue().asMap().entrySet().stream()
+                            .map(target -> named(target.getKey(), target.getValue()))
+                            .collect(Collectors.joining(", ", cause.getKey(), "")))
+                    .toList();
+        }
+
+        private static String named(TargetId target, Collection<String> entries) {
+            String more = entries.size() > ENTRIES_MAX ? " and " + (entries.size() - ENTRIES_MAX) + " more" : "";
+            return entries.contains("")
+                    ? target.value()
+                    : entries.stream().limit(ENTRIES_MAX).collect(Collectors.joining(", ", target + " (", more + ")"));
+        }
+    }
+
+    /**
+     * The imports that a change needs, and what it leaves out.
+     *
+     * @throws FailureException if an operation would do harm, or its meaning depends on a device that cannot be read
+     */
+    public Plan of(Principal principal, SmallEdits edits) {
+        var all = new Plan(new ArrayList<>(), Sets.newIdentityHashSet(), new ArrayList<>());
+        edits.byTarget()
+                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, own -> of(principal, own.getKey(), own.getValue())))
                 .flatMap(Optional::stream)
-                .toList();
+                .forEach(one -> {
+                    all.imports().addAll(one.imports());
+                    all.skipped().addAll(one.skipped());
+                    all.remarks().addAll(one.remarks());
+                });
+        return all;
     }
 
     /** The imports that could help some refused operations. A device that cannot be read has none. */
     public List<Import> offers(Principal principal, List<Operation> operations) {
-        return byTarget(operations.stream())
+        return new SmallEdits(operations, _ -> true)
+                .byTarget()
                 .limit(OFFERS_MAX)
                 .gather(Gatherers.mapConcurrent(OFFERS_MAX, own -> {
                     try {
-                        return of(principal, own);
+                        return of(principal, own.getKey(), own.getValue());
                     } catch (FailureException _) {
-                        return Optional.<Import>empty();
+                        return Optional.<Plan>empty();
                     }
                 }))
-                .flatMap(Optional::stream)
+                .flatMap(plan -> plan.stream().flatMap(one -> one.imports().stream()))
                 .toList();
     }
 
-    /**
-     * A wildcard stands for the leaf-lists that are configured. This refuses the edits of which a device has further ones.
-     *
-     * @param patterns edits of leaf-lists with wildcards in their paths, each for one target
-     */
-    public void requireAllReached(Principal principal, List<Operation> patterns) {
-        patterns.stream()
-                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, edit -> unreached(principal, edit)))
-                .flatMap(Optional::stream)
-                .findFirst()
-                .ifPresent(reason -> {
-                    throw new Failure.FailedPrecondition(reason).asException();
-                });
+    /** Commits some imports. The entries that they take in part are marked first, so that no policy ever takes one for whole. */
+    public CommitResult commit(List<Import> all, Supplier<CommitResult> commit) {
+        all.stream()
+                .filter(one -> !one.found().partial().isEmpty())
+                .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, this::markPartial))
+                .forEach(_ -> {});
+        CommitResult result = commit.get();
+        all.stream()
+                .filter(one -> !one.found().completed().isEmpty())
+                .forEach(one -> device(one.target())
+                        .ifPresent(device -> device.records()
+                                .partial()
+                                .forget(
+                                        one.revision(),
+                                        entry -> Nodes.isWithin(entry, one.found().completed()))));
+        return result;
     }
 
-    private Optional<String> unreached(Principal principal, Operation edit) {
-        BackendController device = device(edit.target()).orElse(null);
-        VisibleTarget reader = device == null
-                ? null
-                : reads.find(principal, Action.READ, edit.target()).orElse(null);
-        if (device == null || reader == null) {
-            return Optional.empty();
-        }
-        TargetSnapshot present = reader.view().snapshot();
-        TargetSnapshot shown;
-        try {
-            shown = read(device, present).snapshot(present);
-        } catch (FailureException e) {
-            return Optional.of("nothing is changed, because * depends on what the device of target " + edit.target()
-                    + " has, and that cannot be read: " + e.failure().message());
-        }
-        return Nodes.at(shown, edit.path()).stream()
-                .map(list -> list.instance().path())
-                .filter(list -> Nodes.at(present, list).isEmpty()
-                        && reader.visibility().withSecretEntries().seesAllOf(list))
-                .findFirst()
-                .map(list -> "nothing is changed, because * reaches only imported leaf-lists, and the device of target "
-                        + edit.target() + " also has " + list + ". Name the entries, or first run: trimtab import "
-                        + edit.target() + " --path '"
-                        + Path.of(new PathElement(list.elements().getFirst().name()))
-                        + "' (or with -l, for many targets)");
+    private Import markPartial(Import one) {
+        device(one.target())
+                .ifPresent(device -> device.records()
+                        .partial()
+                        .add(one.revision().next(), List.copyOf(one.found().partial())));
+        return one;
     }
 
     private Optional<BackendController> device(TargetId target) {
@@ -133,69 +169,14 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                 .findFirst();
     }
 
-    /** Whether an operation is about some values or entries among those that a list has. */
-    public static boolean isRelative(Operation operation) {
-        return operation instanceof Operation.Values || operation instanceof Operation.Move;
-    }
-
-    private Stream<List<Operation>> byTarget(Stream<Operation> operations) {
-        return operations
-                .filter(one ->
-                        !(one instanceof Operation.Require) && !one.path().hasWildcard())
-                .collect(Collectors.groupingBy(Operation::target, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream();
-    }
-
-    private Optional<Import> of(Principal principal, List<Operation> operations) {
-        TargetId target = operations.getFirst().target();
-        BackendController device = device(target).orElse(null);
-        VisibleTarget reader = device == null
-                ? null
-                : reads.find(principal, Action.READ, target).orElse(null);
-        if (device == null || reader == null) {
-            return Optional.empty();
-        }
-        TargetSnapshot present = reader.view().snapshot();
-        PolicyDecision writer = reads.authorizer().decide(principal, Action.WRITE, target);
-        // No rule has judged what a device has, and a secret key would confirm a guess.
-        Predicate<Path> isAllowed = place -> writer.allows(place)
-                && reader.visibility().withSecretEntries().seesAllOf(place)
-                && !SecretKeys.areIn(present.model().root(), place);
-        var missing = new MissingNodes(present, isAllowed);
-        operations.forEach(missing::add);
-        if (missing.isEmpty()) {
-            return Optional.empty();
-        }
-        DeviceConfiguration found;
-        try {
-            found = read(device, present);
-        } catch (FailureException e) {
-            if (missing.areOnlyLeafLists()
-                    && operations.stream()
-                            .allMatch(one -> one instanceof Operation.Values values && !values.isRemoval())) {
-                return Optional.empty(); // delivery merges the added values when the device answers
-            }
-            throw new Failure.FailedPrecondition(
-                            "nothing is changed, because the change depends on what the device of target " + target
-                                    + " has, and that cannot be read: "
-                                    + e.failure().message())
-                    .asException();
-        }
-        missing.mistake(found.snapshot(present), operations).ifPresent(reason -> {
-            throw new Failure.FailedPrecondition("nothing is changed, because at target " + target + " " + reason)
-                    .asException();
-        });
-        // What was deleted here and has not left the device yet is no colleague's.
-        MissingNodes.Found shown = missing.at(found, device.sent());
-        return Optional.of(new Import(
-                        target,
-                        present.revision(),
-                        Lineage.importFrom(device.id().name()).merging(shown.merged()),
-                        shown.places(),
-                        shown.operations(),
-                        ManagementPolicy.of(device.connection()).correctsDrift()))
-                .filter(one -> !one.operations().isEmpty());
+    private Optional<Plan> of(Principal principal, TargetId target, SmallEdits edits) {
+        return reads.find(principal, Action.READ, target)
+                .map(reader -> new PriorImport(
+                                device(target).orElse(null),
+                                reader,
+                                reads.authorizer().decide(principal, Action.WRITE, target),
+                                edits)
+                        .plan(device -> read(device, reader.view().snapshot())));
     }
 
     private DeviceConfiguration read(BackendController device, TargetSnapshot present) {

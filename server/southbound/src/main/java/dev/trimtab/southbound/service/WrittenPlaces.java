@@ -101,11 +101,10 @@ final class WrittenPlaces {
         String shown = difference.before();
         Set<String> has = shown == null
                 ? Set.of()
-                : LeafListValues.texts(at.schema(), TreeEdits.decode(present.model(), at, shown))
-                        .collect(Collectors.toSet());
+                : LeafListValues.meanings(at.schema(), TreeEdits.decode(present.model(), at, shown));
         return Stream.ofNullable(ValueReader.readAnnotated(present.model(), at, edit.value())
                         .node())
-                .flatMap(node -> LeafListValues.texts(at.schema(), node))
+                .flatMap(node -> LeafListValues.meanings(at.schema(), node).stream())
                 .anyMatch(value -> has.contains(value) == edit.isRemoval());
     }
 

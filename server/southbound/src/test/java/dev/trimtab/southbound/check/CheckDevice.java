@@ -87,7 +87,7 @@ final class CheckDevice implements Backend {
     }
 
     private static Reading reading(Path path, String json) {
-        return new Reading(path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
+        return new Reading(path, new Value.Json(Values.withRanges(json).getBytes(StandardCharsets.UTF_8), true));
     }
 
     @Override

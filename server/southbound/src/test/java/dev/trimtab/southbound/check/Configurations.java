@@ -49,6 +49,7 @@ final class Configurations {
     static final TargetId TARGET = new TargetId("box");
     static final ServedModel SERVED = load();
     static final Path SEARCH = Path.parse("/box/search");
+    static final Path VLANS = Path.parse("/box/vlan");
 
     private static final LoadedModel MODEL = SERVED.model();
     private static final Claim.Claimant SERVICE =
@@ -116,7 +117,7 @@ final class Configurations {
         TargetChange change = undone.change().change();
         List<Edit> edits =
                 change.edits().stream().flatMap(Configurations::parts).toList();
-        if (change.lineage().merged().contains(SEARCH) && change.lineage().importedFrom() == null) {
+        if (!change.lineage().merged().isEmpty() && change.lineage().importedFrom() == null) {
             Values next = now.values();
             for (String node : before.values().differences(undone.values())) {
                 next = next.edited((before.values().has(node) ? "" : "-") + node.substring("/box/".length()));
@@ -153,11 +154,11 @@ final class Configurations {
     static Optional<Version> takeOver(Version now, List<Operation> operations, Set<Path> merged) {
         if (!operations.isEmpty() && operations.getFirst() instanceof Operation.Values added) {
             Values more = Values.NONE.merged(
-                    SEARCH.toString(), new String(((Value.Json) added.value()).text(), StandardCharsets.UTF_8));
+                    added.path().toString(), new String(((Value.Json) added.value()).text(), StandardCharsets.UTF_8));
             return change(
                     now,
                     now.values().edited(String.join(" ", more.nodes()).replace("/box/", "")),
-                    Lineage.importFrom(BackendId.DEFAULT).merging(Set.of(SEARCH)));
+                    Lineage.importFrom(BackendId.DEFAULT).merging(Set.of(added.path())));
         }
         List<Edit> edits = operations.stream()
                 .<Edit>map(one -> one instanceof Operation.Replace replace

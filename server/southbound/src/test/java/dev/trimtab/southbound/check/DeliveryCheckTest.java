@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The exhaustive check of delivery to a device. See docs/contributing/delivery-check.md. */
 class DeliveryCheckTest {
@@ -92,18 +91,13 @@ class DeliveryCheckTest {
             ORDERED_LIST    | ADOPT | false | import, colleague rule[c]/action=log ^rule[c], undo 1, undo 2
             ORDERED_LIST    | ADOPT | false | prior_import, undo 1, ignored_set, undo 2
             CHOICE          | CORRECT | false | lost_answer, change clock/city=u, colleague clock/utc/offset=c, undo 1
+            CHOICE          | REPORT | false | change clock/city=u, colleague -clock, undo 1, undo 2
+            RANGES          | REPORT | false | value vlan[.=4], undo 1
+            RANGES          | CORRECT | false | prior_import, value -vlan[.=2], undo 2, timer
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
                 .endsWith("\n");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void openFaultIsStillFound(OpenFault fault) {
-        var explorer = new Explorer(fault.shape, new Setting(fault.policies.getFirst(), false));
-
-        assertThat(explorer.story(fault.example)).contains("\n  " + fault.rule);
     }
 
     @Test

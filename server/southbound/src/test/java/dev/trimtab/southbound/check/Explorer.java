@@ -108,7 +108,7 @@ final class Explorer {
                         continue;
                     }
                     if (left == 0) {
-                        sequences += !step.kind().isFault() && tryLast(from.getValue(), step) ? count : 0;
+                        sequences += canEnd(step) && tryLast(from.getValue(), step) ? count : 0;
                         continue;
                     }
                     sets.clear();
@@ -175,6 +175,11 @@ final class Explorer {
                 };
     }
 
+    /** A fault needs a step after it. A commit that nothing follows has the plan of the same change without a timer. */
+    private static boolean canEnd(Step step) {
+        return !step.kind().isFault() && step.kind() != Step.Kind.TIMED;
+    }
+
     private static List<Step> with(List<Step> steps, Step last) {
         return Stream.concat(steps.stream(), Stream.of(last)).toList();
     }
@@ -193,7 +198,7 @@ final class Explorer {
             String rule = e instanceof Judge.Verdict verdict ? verdict.rule() : e.toString();
             List<Step> steps = with(from.steps(), step);
             String text = steps.stream().map(Step::toString).collect(Collectors.joining(", "));
-            if (findings.size() < FINDINGS_MAX && !OpenFault.explains(shape, setting.policy(), rule, text)) {
+            if (findings.size() < FINDINGS_MAX) {
                 findings.putIfAbsent(
                         rule + steps.stream().map(Step::kind).sorted().toList(), text);
             }

@@ -37,6 +37,8 @@ public enum Shape {
             "search[.=s]",
             List.of("search[.=u]", "-search[.=a]", "-search"),
             List.of("search[.=c]", "search[.=s]", "-search[.=a]", "-search")),
+    /** The device shows neighbouring values as a range. */
+    RANGES("vlan[.=1] vlan[.=2] vlan[.=3]", "vlan[.=3] vlan[.=5]", List.of("-vlan"), List.of("vlan[.=4]", "-vlan[.=2]")),
     LIST(
             "port[a]/text=a port[a]/mtu=9000",
             "port[b]/text=s",
@@ -83,10 +85,7 @@ public enum Shape {
         edits.forEach(edit -> steps.add(new Step(Step.Kind.CHANGE, edit)));
         edits.forEach(edit -> steps.add(new Step(Step.Kind.TIMED, edit)));
         ofColleague.forEach(edit -> steps.add(new Step(Step.Kind.COLLEAGUE, edit)));
-        if (this == LEAF_LIST) {
-            Stream.of("search[.=c]", "-search[.=a]", "-search[.=c]")
-                    .forEach(edit -> steps.add(new Step(Step.Kind.VALUE, edit)));
-        }
+        ofValues().forEach(edit -> steps.add(new Step(Step.Kind.VALUE, edit)));
         steps.add(new Step(Step.Kind.SERVICE, service));
         IntStream.rangeClosed(1, transactions)
                 .forEach(number -> steps.add(new Step(Step.Kind.UNDO, Integer.toString(number))));
@@ -94,10 +93,18 @@ public enum Shape {
         return steps;
     }
 
+    private List<String> ofValues() {
+        return switch (this) {
+            case LEAF_LIST -> List.of("search[.=c]", "-search[.=a]", "-search[.=c]");
+            case RANGES -> List.of("vlan[.=4]", "-vlan[.=2]");
+            default -> List.of();
+        };
+    }
+
     /** Whether a step without an argument is tried. A secret that a device has ignored cannot be told from one that it has hashed. */
     private boolean hasPlain(Step.Kind kind) {
         return switch (kind) {
-            case PRIOR_IMPORT -> this == LEAF_LIST || this == ORDERED_LIST;
+            case PRIOR_IMPORT -> this == LEAF_LIST || this == RANGES || this == ORDERED_LIST;
             case IGNORED_SET, IGNORED_UPDATES -> this != READABLE_SECRET && this != UNREADABLE_SECRET;
             default -> kind.compareTo(Step.Kind.IMPORT) >= 0;
         };

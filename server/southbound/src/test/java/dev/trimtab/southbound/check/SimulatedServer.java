@@ -179,7 +179,7 @@ final class SimulatedServer {
                 Configurations.change(
                                 now,
                                 now.values().edited(step.argument()),
-                                Lineage.NONE.merging(Set.of(Configurations.SEARCH)))
+                                Lineage.NONE.merging(Set.of(step.argument().contains("vlan") ? Configurations.VLANS : Configurations.SEARCH)))
                         .map(this::commit);
             case PRIOR_IMPORT -> importMissing();
             case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);
@@ -313,16 +313,14 @@ final class SimulatedServer {
 
     /** What the removal of any value and the move of a rule would import. */
     private Optional<Told> importMissing() {
-        var missing = new MissingNodes(now(), _ -> true);
-        missing.add(new Operation.Values(
-                Configurations.TARGET,
-                Configurations.SEARCH,
-                new Value.Json("[\"a\",\"c\"]".getBytes(StandardCharsets.UTF_8), true),
-                true));
-        missing.add(new Operation.Move(
-                Configurations.TARGET,
-                Path.parse("/box/rule[name=b]"),
-                new ListPosition(ListPosition.Insert.FIRST, "")));
+        List<Operation> edits = List.of(
+                removal(Configurations.SEARCH, "[\"a\",\"c\"]"),
+                removal(Configurations.VLANS, "[\"2\",\"4\"]"),
+                new Operation.Move(
+                        Configurations.TARGET,
+                        Path.parse("/box/rule[name=b]"),
+                        new ListPosition(ListPosition.Insert.FIRST, "")));
+        var missing = new MissingNodes(now(), edits, Set.of(), _ -> true);
         try {
             MissingNodes.Found found =
                     missing.at(discover(), runner.state().sent().snapshots());
@@ -330,6 +328,11 @@ final class SimulatedServer {
         } catch (BackendRefusedException | BackendUnavailableException | FailureException _) {
             return Optional.empty();
         }
+    }
+
+    private static Operation removal(Path list, String json) {
+        return new Operation.Values(
+                Configurations.TARGET, list, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true), true);
     }
 
     private Optional<Told> takeOver(List<Operation> operations, Set<Path> merged, String remark) {

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Range;
 import com.google.common.collect.Sets;
+import com.google.common.collect.TreeRangeSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +23,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +42,7 @@ public final class Values {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Map<String, String> MANDATORY = Map.of("/box/rule[", "/action", "/box/link[", "/kind");
+    private static final Pattern DIGITS = Pattern.compile("\\[(\"\\d\",?)+]");
     private static final String CLOCK = "/box/clock/";
 
     private final SequencedMap<String, String> nodes;
@@ -97,7 +104,7 @@ public final class Values {
     private static void merge(SequencedMap<String, String> nodes, String path, JsonNode json) {
         if (json.isArray()) {
             nodes.keySet().removeIf(node -> node.startsWith(path + "[.="));
-            json.forEach(item -> merge(
+            json.valueStream().flatMap(Values::members).forEach(item -> merge(
                     nodes,
                     path + (item.isObject() ? "[name=" + item.path("name").asText() : "[.=" + item.asText()) + "]",
                     item));
@@ -111,6 +118,26 @@ public final class Values {
         } else if (!path.endsWith("/name")) {
             put(nodes, path, path.endsWith("]") ? "" : json.asText());
         }
+    }
+
+    private static Stream<JsonNode> members(JsonNode item) {
+        String text = item.asText();
+        return text.contains("..")
+                ? IntStream.rangeClosed(text.charAt(0), text.charAt(3)).mapToObj(id -> TextNode.valueOf(Character.toString(id)))
+                : Stream.of(item);
+    }
+
+    /** JSON in which the neighbouring values of each leaf-list are joined into ranges. */
+    static String withRanges(String json) {
+        return DIGITS.matcher(json).replaceAll(list -> {
+            TreeRangeSet<Integer> ids = TreeRangeSet.create();
+            list.group().chars().filter(Character::isDigit).forEach(id -> ids.add(Range.closedOpen(id - '0', id - '0' + 1)));
+            return ids.asRanges().stream()
+                    .map(one -> one.lowerEndpoint() + 1 == one.upperEndpoint()
+                            ? one.lowerEndpoint().toString()
+                            : one.lowerEndpoint() + ".." + (one.upperEndpoint() - 1))
+                    .collect(Collectors.joining("\",\"", "[\"", "\"]"));
+        });
     }
 
     /** As a device keeps them: a password becomes its hash, and a hash stays. */

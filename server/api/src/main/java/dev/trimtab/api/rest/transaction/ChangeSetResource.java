@@ -33,6 +33,7 @@ import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.reviews.changeset.ConflictsException;
 import dev.trimtab.reviews.changeset.Review;
 import dev.trimtab.southbound.service.PriorImports;
+import dev.trimtab.southbound.service.SmallEdits;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
@@ -95,15 +96,17 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         Principal principal = call.principal();
         var _ = sets.require(principal, call.param("id"));
         ImportFirst first = changes.importFirst();
-        List<Operation> unasked =
-                request.all().stream().filter(request.imports().negate()).toList();
-        List<PriorImports.Import> offered = first.imports().of(principal, unasked, _ -> false);
+        List<PriorImports.Import> needed = first.imports()
+                .of(principal, new SmallEdits(request.all(), request.imports()))
+                .imports();
+        List<Operation> unasked = request.all().stream()
+                .filter(request.imports().negate().and(SmallEdits::isRelative))
+                .toList();
+        List<PriorImports.Import> offered = needed.isEmpty() ? needed : first.imports().offers(principal, unasked);
         if (!offered.isEmpty()) {
             throw ImportFirst.offering(
                     offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));
         }
-        List<PriorImports.Import> needed = first.imports()
-                .of(principal, request.all().stream().filter(request.imports()).toList(), _ -> true);
         if (!needed.isEmpty()) {
             var _ = first.commit(new Changes.Request(principal, List.of(), Map.of(), changes.options(call)), needed);
         }

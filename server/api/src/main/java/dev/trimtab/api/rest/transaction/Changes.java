@@ -143,13 +143,18 @@ public final class Changes {
     }
 
     public CommitResult commit(Request request, Map<TargetId, Lineage> lineages) {
-        return commit(request.command().withLineages(lineages), request.options());
+        return commit(request.command().withLineages(lineages), request.operations(), request.options());
     }
 
-    private CommitResult commit(Command command, WriteOptions options) {
+    /** Commits a request that leaves out some of the {@code requested} operations. */
+    CommitResult commitPart(Request request, List<Operation> requested) {
+        return commit(request.command(), requested, request.options());
+    }
+
+    private CommitResult commit(Command command, List<Operation> requested, WriteOptions options) {
         CommitResult result = orRequest(
                 options,
-                () -> transactions.commit(command, options.abandoned()),
+                () -> transactions.commit(command, requested, options.abandoned()),
                 () -> requests.filing().request(command));
         return undoneIfRefused(command.principal(), result, options);
     }
@@ -429,8 +434,14 @@ public final class Changes {
         BackendResults.Awaited awaited = backends.results().await(result, left, null);
         List<TargetResult> shown = backends.results().shownTo(principal, awaited.results());
         awaited.refusal().ifPresent(refused -> {
+            ApiPendingCommitDto pending = pendingCommit(principal, result, options.confirmation());
+            String lock = pending == null
+                    ? ""
+                    : ". Its targets stay locked until " + pending.deadline() + "; to undo it now, run: trimtab pending cancel "
+                            + pending.id();
             throw new ProblemException(
-                    Problems.of(refused).with("targets", targets(result, false, Optional.of(shown))));
+                    Problems.of(new Failure.Refused(refused.target(), refused.transaction(), refused.reason() + lock, 0))
+                            .with("targets", targets(result, false, Optional.of(shown))));
         });
         return shown;
     }

@@ -22,8 +22,11 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.BrokenRules;
 import dev.trimtab.model.ModelId;
@@ -32,6 +35,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.ResolvedEdit;
 import dev.trimtab.southbound.service.PriorImports;
 import dev.trimtab.southbound.service.PriorImports.Import;
 import java.util.ArrayList;
@@ -73,7 +77,7 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
         }
         List<Operation> both = new ArrayList<>(command(request.principal(), all).operations());
         int count = both.size();
-        both.addAll(request.operations());
+        both.addAll(respelled(request, first.targets()));
         // Only an import may bring the violations that a device has.
         Map<TargetId, Lineage> lineages = all.stream()
                 .filter(one -> !first.notices().brokenAt(one.target()).listed().isEmpty())
@@ -107,6 +111,23 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
                 Maps.transformValues(first.targets(), TargetChange::edits));
     }
 
+    /** One command does not give its keys the spelling of the entries that it creates itself, as two do. */
+    private List<Operation> respelled(Changes.Request request, Map<TargetId, TargetChange> imports) {
+        Map<TargetId, TargetSnapshot> imported = new HashMap<>();
+        imports.forEach((target, change) -> Optional.of(present(request, target))
+                .filter(present -> present.model().root().hasSpellings())
+                .ifPresent(present -> imported.put(target, Nodes.written(present, change.edits()))));
+        return request.operations().stream()
+                .map(one -> imported.containsKey(one.target())
+                        ? ResolvedEdit.respelled(one, requireNonNull(imported.get(one.target())))
+                        : one)
+                .toList();
+    }
+
+    private TargetSnapshot present(Changes.Request request, TargetId target) {
+        return reads.read(request.principal(), Action.READ, target).view().snapshot();
+    }
+
     /** Refuses the violations that the change adds to those of its import. */
     private static void requireNoMore(TargetId target, ModelId model, BrokenRules imported, BrokenRules both) {
         List<Violation> added = both.listed().stream()
@@ -125,15 +146,18 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
     /** The difference between the configuration after an import and that after both. */
     private TargetChange after(
             Changes.Request request, TargetId target, TargetChange imported, @Nullable TargetChange both) {
-        TargetSnapshot present =
-                reads.read(request.principal(), Action.READ, target).view().snapshot();
-        List<Edit> edits = TreeEdits.edits(
-                present.model(),
-                Nodes.written(present, imported.edits()).root(),
-                Nodes.written(present, both == null ? List.of() : both.edits()).root());
+        TargetSnapshot present = present(request, target);
+        TargetSnapshot before = Nodes.written(present, imported.edits());
+        TargetSnapshot after = Nodes.written(present, both == null ? List.of() : both.edits());
+        List<Edit> edits = TreeEdits.edits(present.model(), before.root(), after.root());
         Set<Path> merged = request.operations().stream()
                 .filter(one -> one instanceof Operation.Values && one.target().equals(target))
-                .map(one -> PathResolver.canonical(present.model(), present.canonical(one.path())))
+                .map(one -> PathResolver.resolve(present.model(), before.canonical(one.path())))
+                .filter(list -> Meanings.keepsOrder(
+                        list.schema(),
+                        LeafLists.values(list.schema(), before.read(list.id()).orElse(null)),
+                        LeafLists.values(list.schema(), after.read(list.id()).orElse(null))))
+                .map(Instance::path)
                 .collect(Collectors.toSet());
         return new TargetChange(imported.model(), imported.revision(), edits).with(Lineage.NONE.merging(merged));
     }
@@ -148,8 +172,10 @@ public record ImportFirst(PriorImports imports, TransactionService transactions,
     /** Commits the imports, unless the change would be refused after them. */
     Committed commit(Changes.Request request, List<Import> all) {
         var _ = tryOut(request, all);
-        CommitResult result = transactions.commit(
-                command(request.principal(), all), request.options().abandoned());
+        CommitResult result = imports.commit(
+                all,
+                () -> transactions.commit(
+                        command(request.principal(), all), request.options().abandoned()));
         Map<TargetId, Revision> expected = new HashMap<>(request.expected());
         result.revisions().forEach(expected::replace);
         return new Committed(

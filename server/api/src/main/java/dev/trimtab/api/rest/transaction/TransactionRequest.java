@@ -2,6 +2,8 @@ package dev.trimtab.api.rest.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.node.ModelRequest;
@@ -16,10 +18,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.southbound.service.PriorImports;
+import dev.trimtab.southbound.service.SmallEdits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected revisions that targets must be at
  * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
  * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
- * @param importing the numbers of the operations that import first what only a device has
+ * @param traits of the operations, by their numbers
  * @param valuePatterns the edits of leaf-lists that have wildcards, for each of their targets
  * @param verify the options of its verification; null for none
  */
@@ -50,9 +54,19 @@ public record TransactionRequest(
         String comment,
         boolean isExpanded,
         List<String> warnings,
-        Set<Integer> importing,
+        SetMultimap<Trait, Integer> traits,
         List<Operation> valuePatterns,
         @Nullable JsonNode verify) {
+    /** What can be said of an operation. */
+    public enum Trait {
+        /** It imports first what only a device has. */
+        IMPORTING,
+        SELECTOR,
+        WILDCARD,
+        /** It leaves out some of what it has matched. */
+        SKIPPING
+    }
+
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
             Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
@@ -80,7 +94,7 @@ public record TransactionRequest(
         List<String> warnings = new ArrayList<>();
         boolean isExpanded = false;
         NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
-        Set<Integer> importing = new HashSet<>();
+        SetMultimap<Trait, Integer> traits = HashMultimap.create();
         List<Operation> valuePatterns = new ArrayList<>();
         int number = 0;
         for (JsonNode json : list) {
@@ -91,7 +105,7 @@ public record TransactionRequest(
             if (json.has("import") && !json.path("import").isBoolean()) {
                 wrong.add("'import' is neither true nor false");
             } else if (json.path("import").asBoolean()) {
-                importing.add(number);
+                traits.put(Trait.IMPORTING, number);
             }
             if (operation == null || !wrong.isEmpty()) {
                 mistakes.put(number, wrong);
@@ -112,6 +126,12 @@ public record TransactionRequest(
                 own.stream().skip(1).forEach(move -> all.addAll(expand(move, targets, expansion, new ArrayList<>())));
                 operations.put(number, all);
                 isExpanded = true;
+                if (json.has("selector")) {
+                    traits.put(Trait.SELECTOR, number);
+                }
+                if (Expansion.hasWildcard(operation)) {
+                    traits.put(Trait.WILDCARD, number);
+                }
             }
         }
         if (expansion != null) {
@@ -124,7 +144,7 @@ public record TransactionRequest(
                 comment(body),
                 isExpanded,
                 warnings,
-                importing,
+                traits,
                 valuePatterns,
                 body.get("verify"));
         if (body.has("matched")
@@ -149,12 +169,12 @@ public record TransactionRequest(
         if (!unmatched.isEmpty()) {
             String sentence = operation.path()
                     + (operation instanceof Operation.Values ? " matches no imported leaf-list" : " matches no entry")
-                    + " in target " + unmatched.getFirst()
-                    + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : "");
+                    + " in target " + unmatched.getFirst();
             if (all.isEmpty()) {
-                throw new Failure.NotFound(sentence).asException();
+                throw new Failure.NotFound(sentence + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : ""))
+                        .asException();
             }
-            warnings.add(sentence);
+            warnings.add(sentence + unmatched.stream().skip(1).map(target -> ", " + target).collect(Collectors.joining()));
         }
         return all;
     }
@@ -166,9 +186,53 @@ public record TransactionRequest(
 
     /** Selects those of {@link #all} that import first what only a device has. */
     Predicate<Operation> imports() {
+        return with(Trait.IMPORTING);
+    }
+
+    private Predicate<Operation> with(Trait trait) {
         Set<Operation> all = Sets.newIdentityHashSet();
-        importing.forEach(number -> all.addAll(operations.getOrDefault(number, List.of())));
+        traits.get(trait).forEach(number -> all.addAll(operations.getOrDefault(number, List.of())));
         return all::contains;
+    }
+
+    /** Its operations, after those of a draft. */
+    SmallEdits edits(List<Operation> drafts) {
+        return new SmallEdits(
+                Stream.concat(drafts.stream(), all().stream()).toList(),
+                imports(),
+                with(Trait.SELECTOR),
+                with(Trait.WILDCARD),
+                valuePatterns);
+    }
+
+    /** Returns this request without what a plan skips, and with its warnings. It is refused if nothing is left. */
+    TransactionRequest after(PriorImports.Plan plan) {
+        NavigableMap<Integer, List<Operation>> rest = new TreeMap<>();
+        SetMultimap<Trait, Integer> more = HashMultimap.create(traits);
+        operations.forEach((number, plain) -> {
+            List<Operation> standing = plain.stream()
+                    .filter(one -> !plan.skipped().contains(one))
+                    .toList();
+            if (standing.size() < plain.size()) {
+                more.put(Trait.SKIPPING, number);
+            }
+            if (!standing.stream().allMatch(Operation.Require.class::isInstance)) {
+                rest.put(number, standing);
+            }
+        });
+        if (rest.isEmpty()) {
+            throw new Failure.FailedPrecondition(String.join("; ", plan.warnings())).asException();
+        }
+        return new TransactionRequest(
+                rest,
+                mistakes,
+                expected,
+                comment,
+                isExpanded,
+                Stream.concat(warnings.stream(), plan.warnings().stream()).toList(),
+                more,
+                valuePatterns,
+                verify);
     }
 
     /** Stands for the targets and entries that it has matched. */
@@ -215,8 +279,8 @@ public record TransactionRequest(
         if (kind.equals("allocate")) {
             return allocation(target, path, json.get("value"), wrong);
         }
-        if (json.has("value") == (kind.equals("delete") || kind.equals("move"))) {
-            wrong.add(json.has("value") ? "a " + kind + " has no 'value'" : "'value' is missing");
+        if (!kind.equals("move") && json.has("value") == kind.equals("delete")) {
+            wrong.add(json.has("value") ? "a delete has no 'value'" : "'value' is missing");
             return null;
         }
         var value = new Value.Json(Json.bytes(json.path("value")), strict);
@@ -240,8 +304,9 @@ public record TransactionRequest(
         if (operation instanceof Operation.Move || !(json.has("insert") || json.has("point"))) {
             return List.of(operation);
         }
-        if (operation.value() == null || operation instanceof Operation.Values) {
-            wrong.add("'insert' and 'point' are for an entry of a list that is created, updated, replaced or moved");
+        if (operation.value() == null || (operation instanceof Operation.Values edit && edit.isRemoval())) {
+            wrong.add(
+                    "'insert' and 'point' are for an entry of a list that is created, updated, replaced or moved, and for added values");
         }
         return Stream.concat(
                         Stream.of(operation),

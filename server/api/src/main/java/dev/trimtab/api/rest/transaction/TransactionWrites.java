@@ -23,6 +23,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.service.PriorImports;
+import dev.trimtab.southbound.service.SmallEdits;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Any number of changes as one transaction: POST of {@code /api/v1/transactions}. */
 public record TransactionWrites(Changes changes, ChangeSets sets) {
@@ -63,7 +65,8 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        ImportFirst.Tried made = commit(changes, call.principal(), drafts, request, options, options.dryRun());
+        Made both = commit(changes, call.principal(), drafts, request, options, options.dryRun());
+        ImportFirst.Tried made = both.made();
         CommitResult result = made.result();
         ApiChangeDto answer = changes.outcome(
                 call.ctx(), call.principal(), made, options, Changes.locate(call.ctx(), result), options.dryRun());
@@ -72,15 +75,15 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         }
         if (request.verify() != null && options.dryRun()) {
             answer = changes.verified()
-                    .plan(call, new Tried(request, result, !made.imported().isEmpty()), answer);
+                    .plan(call, both.tried(), answer);
         }
         if (compares) {
-            answer = answer.withDrift(changes.drift(call.principal(), request.all(), result));
+            answer = answer.withDrift(changes.drift(call.principal(), both.request().all(), result));
         }
         List<String> warnings = Streams.concat(
-                        request.warnings().stream(),
+                        both.request().warnings().stream(),
                         answer.warningsOrEmpty().stream(),
-                        idleDeletes(call.principal(), request, result).stream())
+                        idleDeletes(call.principal(), both.request(), result).stream())
                 .toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
     }
@@ -128,14 +131,8 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                 Media.ofBody(call.ctx()).strict(),
                 changes::checkCount,
                 changes.expansion(call.principal()));
-        ImportFirst.Tried made = commit(
-                changes,
-                call.principal(),
-                List.of(),
-                request,
-                changes.options(call).forDryRun(),
-                assumesImport);
-        return new Tried(request, made.result(), !made.imported().isEmpty());
+        return commit(changes, call.principal(), List.of(), request, changes.options(call).forDryRun(), assumesImport)
+                .tried();
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -151,23 +148,31 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         return sets.require(principal, id).operations();
     }
 
-    private static ImportFirst.Tried commit(
+    /** A request without what it skips, and its result. */
+    private record Made(TransactionRequest request, ImportFirst.Tried made) {
+        Tried tried() {
+            return new Tried(request, made.result(), !made.imported().isEmpty());
+        }
+    }
+
+    private static Made commit(
             Changes changes,
             Principal principal,
             List<Operation> drafts,
-            TransactionRequest request,
+            TransactionRequest given,
             WriteOptions options,
             boolean assumesImport) {
-        List<Operation> operations = new ArrayList<>(drafts);
-        operations.addAll(request.all());
-        var change = new Changes.Request(principal, operations, request.expected(), options);
+        SmallEdits edits = given.edits(drafts);
+        // A repeated request has made its imports, so no device is read for it.
+        PriorImports.Plan plan = given.mistakes().isEmpty() && !changes.isKeyUsed(principal, options)
+                ? changes.importFirst().imports().of(principal, edits)
+                : PriorImports.Plan.NONE;
+        TransactionRequest request = plan.remarks().isEmpty() ? given : given.after(plan);
+        var change = new Changes.Request(
+                principal, Stream.concat(drafts.stream(), request.all().stream()).toList(), request.expected(), options);
         try {
             if (request.mistakes().isEmpty()) {
-                if (changes.isKeyUsed(principal, options)) { // it has made its imports, so no device is read for it
-                    return new ImportFirst.Tried(changes.commit(change), Map.of());
-                }
-                changes.importFirst().imports().requireAllReached(principal, request.valuePatterns());
-                return commit(changes, change, request.imports(), assumesImport);
+                return new Made(request, commit(changes, change, edits.operations(), plan.imports(), assumesImport));
             }
             changes.examine(change);
         } catch (MistakesException e) {
@@ -175,7 +180,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
             Set<TargetId> refused = e.mistakes().stream().map(Mistake::target).collect(Collectors.toSet());
             List<Operation> invalid = e.failure() instanceof Failure.Invalid
                     ? request.all().stream()
-                            .filter(request.imports().negate().and(one -> !PriorImports.isRelative(one)))
+                            .filter(request.imports().negate().and(one -> !SmallEdits.isRelative(one)))
                             .filter(one -> refused.contains(one.target()))
                             .toList()
                     : List.of();
@@ -187,17 +192,20 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
     }
 
     private static ImportFirst.Tried commit(
-            Changes changes, Changes.Request change, Predicate<Operation> imports, boolean assumesImport) {
+            Changes changes,
+            Changes.Request change,
+            List<Operation> requested,
+            List<PriorImports.Import> needed,
+            boolean assumesImport) {
         ImportFirst first = changes.importFirst();
-        List<PriorImports.Import> needed = first.imports().of(change.principal(), change.operations(), imports);
         if (needed.isEmpty()) {
-            return new ImportFirst.Tried(changes.commit(change), Map.of());
+            return new ImportFirst.Tried(changes.commitPart(change, requested), Map.of());
         }
         if (assumesImport) {
             return first.tryOut(change, needed);
         }
         ImportFirst.Committed imported = first.commit(change, needed);
-        CommitResult result = changes.commit(imported.request());
+        CommitResult result = changes.commitPart(imported.request(), requested);
         return new ImportFirst.Tried(result.withNotices(result.notices().withWarning(imported.notice())), Map.of());
     }
 

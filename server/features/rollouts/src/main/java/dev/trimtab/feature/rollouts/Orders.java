@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.platform.TemplateVersions;
+import dev.trimtab.api.rest.transaction.TransactionRequest;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
@@ -15,6 +16,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.ListPosition;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -60,22 +63,24 @@ record Orders(Kernel kernel, Subjects subjects) {
                         "a change of system cannot go out in waves, or be verified; make it in a transaction of its own");
             }
             JsonNode one = operations.path(number - 1);
-            Set<String> targets = plain.stream()
-                    .map(operation -> operation.target().value())
-                    .filter(members::contains)
-                    .collect(Collectors.toSet());
-            BiConsumer<String, @Nullable String> add = (kind, value) -> all.add(new Order.Operation(
-                    kind,
-                    one.path("path").asText(),
-                    value,
-                    targets.equals(members) ? Set.of() : targets,
-                    one.path("selector").textValue()));
-            if (!targets.isEmpty() && !one.path("operation").asText().equals("move")) {
+            // A wave would match the skipped entries again, so an operation that skips some names the others.
+            boolean isSkipping = tried.request().traits().containsEntry(TransactionRequest.Trait.SKIPPING, number);
+            Map<String, Set<String>> byPath = plain.stream()
+                    .filter(operation -> !(operation instanceof Operation.Require)
+                            && members.contains(operation.target().value()))
+                    .collect(Collectors.groupingBy(
+                            operation -> isSkipping ? operation.path().toString() : one.path("path").asText(),
+                            TreeMap::new,
+                            Collectors.mapping(operation -> operation.target().value(), Collectors.toSet())));
+            BiConsumer<String, @Nullable String> add =
+                    (kind, value) -> byPath.forEach((at, targets) -> all.add(new Order.Operation(
+                            kind, at, value, targets.equals(members) ? Set.of() : targets, one.path("selector").textValue())));
+            if (!one.path("operation").asText().equals("move")) {
                 add.accept(
                         one.path("operation").asText(),
                         one.has("value") ? one.path("value").toString() : null);
             }
-            if (!targets.isEmpty() && one.has("insert")) {
+            if (one.has("insert")) {
                 add.accept("move", ListPosition.of(one).json());
             }
         });

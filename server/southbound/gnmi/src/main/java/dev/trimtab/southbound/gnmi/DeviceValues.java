@@ -20,6 +20,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendChange;
@@ -137,13 +138,21 @@ record DeviceValues(DevicePaths paths) {
             for (Notification notification : notifications) {
                 for (Update update : notification.getUpdateList()) {
                     Path path = paths.decode(notification.getPrefix(), update.getPath(), asked);
-                    readings.add(reading(path, update));
+                    if (!isNothing(update.getVal())) {
+                        readings.add(reading(path, update));
+                    }
                 }
             }
         } catch (CodecException | UncheckedIOException e) {
             throw new BackendRefusedException("the answer is not understood: " + e.getMessage());
         }
         return readings;
+    }
+
+    private boolean isNothing(TypedValue value) {
+        return paths.profile().habits().contains(DeviceProfile.Habit.ANSWERS_EMPTY)
+                && value.hasJsonIetfVal()
+                && value.getJsonIetfVal().isEmpty();
     }
 
     /** A leaf whose value cannot be decoded is named, and does not spoil the others. */

@@ -56,7 +56,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
         resolution.released.stream()
                 .filter(slot -> slot.isLeaf()
                         && !slot.at().schema().isKey()
-                        && Nodes.repeatsKey(slot.at().schema()))
+                        && slot.at().schema().repeatsKey())
                 .forEach(slot -> repeatedKeys.put(slot.holder(), slot));
     }
 

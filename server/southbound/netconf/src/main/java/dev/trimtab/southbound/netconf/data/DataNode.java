@@ -147,7 +147,7 @@ public final class DataNode {
         }
     }
 
-    private PathElement element() {
+    PathElement element() {
         return new PathElement(
                 schema.path().elements().getLast().name(),
                 keys().collect(Collectors.toMap(

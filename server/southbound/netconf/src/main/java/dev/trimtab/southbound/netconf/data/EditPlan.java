@@ -2,6 +2,7 @@ package dev.trimtab.southbound.netconf.data;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Lists;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -30,7 +31,11 @@ public final class EditPlan {
     private final List<Write> replacements;
     private final List<Write> updates;
 
-    private record Write(Path path, DataNode tree) {}
+    private record Write(Path path, DataNode tree) {
+        Write in(DeviceSpelling spelling) {
+            return new Write(spelling.of(path), spelling.of(tree));
+        }
+    }
 
     public EditPlan(XmlData codec, BackendChange change) {
         this.codec = codec;
@@ -78,7 +83,7 @@ public final class EditPlan {
         if (deletes.isEmpty()
                 && !needsCases
                 && written(SchemaNode::isKey)
-                        .noneMatch(key -> key.schema().type().hasCanonicalForm())
+                        .noneMatch(DeviceSpelling::mayDiffer)
                 && writes().allMatch(write ->
                         codec.root().descendant(write.path()).orElseThrow().kind() == Kind.LEAF)) {
             return Optional.empty();
@@ -114,8 +119,10 @@ public final class EditPlan {
     public Edits edits(@Nullable XmlElement present, EditStyle style) {
         DataNode before = present == null ? new DataNode(codec.root(), "") : codec.read(present);
         DataNode after = before.copy();
-        deletes.forEach(path -> delete(after, path));
-        for (Write write : replacements) {
+        var spelling = new DeviceSpelling(before);
+        List<Path> deleted = deletes.stream().map(spelling::of).toList();
+        deleted.forEach(path -> delete(after, path));
+        for (Write write : Lists.transform(replacements, one -> one.in(spelling))) {
             if (write.path().isRoot()
                     || write.path().elements().getLast().keys().isEmpty()) {
                 delete(after, write.path());
@@ -126,7 +133,7 @@ public final class EditPlan {
             }
             OldCases.remove(after, write.tree());
         }
-        for (Write write : updates) {
+        for (Write write : Lists.transform(updates, one -> one.in(spelling))) {
             after.merge(write.tree());
             OldCases.remove(after, write.tree());
         }
@@ -134,7 +141,7 @@ public final class EditPlan {
         var writer = new EditWriter(codec, style);
         List<String> unseen = new ArrayList<>();
         Map<Path, DataNode> inUnseen =
-                style.hidden() == EditStyle.Hidden.NOWHERE ? Map.of() : assumePresent(before, after);
+                style.hidden() == EditStyle.Hidden.NOWHERE ? Map.of() : assumePresent(deleted, before, after);
         if (style.removesOldCase() && style.removal() == EditStyle.Removal.REMOVE) {
             OldCases.assumeImplicit(before, after);
         }
@@ -149,9 +156,9 @@ public final class EditPlan {
      *
      * @return the nodes whose {@link #anchor} is not shown either, by that anchor
      */
-    private Map<Path, DataNode> assumePresent(DataNode before, DataNode after) {
+    private Map<Path, DataNode> assumePresent(List<Path> deleted, DataNode before, DataNode after) {
         Map<Path, DataNode> unseen = new LinkedHashMap<>();
-        for (Path path : deletes) {
+        for (Path path : deleted) {
             if (canBeNamed(path) && after.find(path) == null) {
                 Path anchor = anchor(path);
                 if (before.find(anchor) == null) {

@@ -98,7 +98,7 @@ public final class SubtreeFilter {
                         .filter(key -> !key.value().isEmpty()
                                 && key.value().equals(key.value().strip())
                                 && !XmlValues.mayHavePrefixes(key.schema().type())
-                                && !key.schema().type().hasCanonicalForm()
+                                && !DeviceSpelling.mayDiffer(key)
                                 && key.schema().type().resolved().base() != LeafType.Base.DECIMAL64)
                         .count()
                 == node.schema().keys().size();

@@ -1,0 +1,66 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.engine.tree.OptionalRestriction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the waiting changes of one {@link OptionalRestriction}, so that no edit of single values creates or deletes it. Not thread-safe. */
+final class RestrictionEdits {
+    private final OptionalRestriction restriction;
+
+    /** The edits by value that still stand, and what the device would have before the first of them. */
+    private final Set<Revision> edits = new HashSet<>();
+
+    private List<Object> start = List.of();
+    private boolean isInEffect;
+
+    RestrictionEdits(OptionalRestriction restriction) {
+        this.restriction = restriction;
+    }
+
+    Path mode() {
+        return restriction.mode().path();
+    }
+
+    void read(PresentTree device) {
+        isInEffect = restriction.isInEffect(device.tree());
+    }
+
+    /**
+     * Takes the next change. An undo passes, and so does a change that itself makes or ends the trunk.
+     *
+     * @param present the list before it; null if that is unknown
+     */
+    void take(LoggedChange change, ChangedNodes changed, @Nullable List<Object> present) {
+        boolean wasInEffect = isInEffect;
+        if (changed.contains(mode())) {
+            isInEffect = restriction.isInEffect(changed.after().intended());
+        }
+        edits.remove(change.lineage().undone());
+        Path list = restriction.list().path();
+        boolean isOfPerson = changed.contains(list) && !change.change().rendered().test(list);
+        if (!isInEffect || (isOfPerson && !change.lineage().merged().contains(list))) {
+            edits.clear();
+        } else if (isOfPerson && wasInEffect && present != null && !change.lineage().isUndo()) {
+            start = edits.isEmpty() ? present : start;
+            edits.add(change.revision());
+        }
+    }
+
+    void requireHarmless(List<Object> result) throws BackendRefusedException {
+        Optional<OptionalRestriction.Objection> objection =
+                edits.isEmpty() ? Optional.empty() : restriction.objection(start, result);
+        if (objection.isPresent()) {
+            throw new BackendRefusedException("nothing is sent, since at the device "
+                    + objection.get().at(restriction.list().path()) + ". Or undo this change");
+        }
+    }
+}
