@@ -1,5 +1,6 @@
 package dev.trimtab.bench;
 
+import java.util.function.IntToDoubleFunction;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
@@ -86,7 +87,7 @@ final class FleetBench {
                 server(fleet, place.resolve("server")).forEach(show.andThen(rows::add));
             }
             if (size < DEVICES && isAsked.test(prefix(size) + "vlan.")) {
-                show.accept(vlan(fleet, place.resolve("vlan")));
+                vlan(fleet, place.resolve("vlan")).forEach(show);
             }
             if (size < DEVICES && isAsked.test(prefix(size) + "telemetry.")) {
                 telemetry(fleet, place.resolve("telemetry")).forEach(show);
@@ -135,8 +136,8 @@ final class FleetBench {
         return rows;
     }
 
-    /** One more value in a leaf-list of each device, beside one leaf of each. Both take turns, after a round that warms up. */
-    private static Row vlan(Fleet fleet, Path place) {
+    /** One more value in a leaf-list of each device, beside one leaf of each. Then one value less in a full trunk, beside one with ten. */
+    private static List<Row> vlan(Fleet fleet, Path place) {
         try (ServerProcess server = Processes.server(place, fleet.serverSettings());
                 var rest = new AdminClient(server)) {
             fill(fleet, server, false, List.of());
@@ -146,27 +147,51 @@ final class FleetBench {
                         "POST", "/api/v1/transactions", "{\"operations\":[{\"selector\":\"fleet\"," + members + "}]}");
                 return secondsSince(start);
             };
-            double[] adds = new double[ROUNDS + 1];
-            double[] leaves = new double[ROUNDS + 1];
-            for (int round = 0; round <= ROUNDS; round++) {
-                adds[round] = seconds.applyAsDouble(
-                        "\"operation\":\"add\",\"path\":\"/y[a=0]/vlan\",\"value\":" + (10 + round));
-                leaves[round] = seconds.applyAsDouble(
-                        "\"operation\":\"update\",\"path\":\"/y[a=0]/b\",\"value\":\"round " + round + '"');
-            }
-            double add = Arrays.stream(adds).skip(1).sorted().toArray()[ROUNDS / 2];
-            double ratio = add / Arrays.stream(leaves).skip(1).sorted().toArray()[ROUNDS / 2];
-            return new Row(
-                    prefix(fleet.size()) + "vlan.add",
-                    fleet.size() + " devices",
-                    add,
-                    "s",
-                    null,
-                    "one leaf",
-                    ratio,
-                    "at most 1.3",
-                    ratio <= 1.3);
+            String vlans = "\"operation\":\"%s\",\"path\":\"/y[a=0]/vlan\",\"value\":%s";
+            ToDoubleFunction<String> removal = trunk -> {
+                var _ = seconds.applyAsDouble(vlans.formatted("replace", trunk));
+                return seconds.applyAsDouble(vlans.formatted("remove", 5));
+            };
+            return List.of(
+                    inTurns(
+                            fleet,
+                            "vlan.add",
+                            round -> seconds.applyAsDouble(vlans.formatted("add", 10 + round)),
+                            "one leaf",
+                            round -> seconds.applyAsDouble(
+                                    "\"operation\":\"update\",\"path\":\"/y[a=0]/b\",\"value\":\"round " + round + '"'),
+                            1.3),
+                    inTurns(
+                            fleet,
+                            "vlan.full-trunk",
+                            _ -> removal.applyAsDouble("[\"1..4094\"]"),
+                            "ten VLANs",
+                            _ -> removal.applyAsDouble("[1,2,3,4,5,6,7,8,9,10]"),
+                            2));
         }
+    }
+
+    /** The medians of two kinds of work that take turns, after a round that warms up. */
+    private static Row inTurns(
+            Fleet fleet, String name, IntToDoubleFunction work, String peer, IntToDoubleFunction ofPeer, double goal) {
+        double[] own = new double[ROUNDS + 1];
+        double[] others = new double[ROUNDS + 1];
+        for (int round = 0; round <= ROUNDS; round++) {
+            own[round] = work.applyAsDouble(round);
+            others[round] = ofPeer.applyAsDouble(round);
+        }
+        double median = Arrays.stream(own).skip(1).sorted().toArray()[ROUNDS / 2];
+        double ratio = median / Arrays.stream(others).skip(1).sorted().toArray()[ROUNDS / 2];
+        return new Row(
+                prefix(fleet.size()) + name,
+                fleet.size() + " devices",
+                median,
+                "s",
+                null,
+                peer,
+                ratio,
+                "at most " + goal,
+                ratio <= goal);
     }
 
     /** Each device reports 100 counters every 10 seconds. The first period warms up. */

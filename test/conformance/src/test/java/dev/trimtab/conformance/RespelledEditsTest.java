@@ -280,11 +280,15 @@ class RespelledEditsTest {
         String action = "/acl/rule[name=ssh]/action";
 
         assertThat(refusal("update", action, "'value': 'log', 'import': true")).contains("set the entry itself");
-        JsonNode answer = commit("{'operation': 'update', 'selector': 'trimtab/name in (%s,%s)', 'path': '%s', 'value': 'log', 'import': true}"
-                .formatted(first, target, action));
+        String selected = "{'operation': 'update', 'selector': 'trimtab/name in (%s,%s)', 'path': '%s', 'value': 'log', 'import': true}"
+                .formatted(first, target, action);
+        JsonNode answer = commit(selected);
 
         assertThat(answer.path("targets").findValuesAsText("target")).containsExactly(first);
         assertThat(answer.path("warnings").toString()).contains("So nothing is changed at " + target);
+        String again = body(selected.replace("log", "drop"));
+        assertThat(clients.postOnce("skip", TRANSACTIONS, again).body().path("transaction"))
+                .isEqualTo(clients.postOnce("skip", TRANSACTIONS, again).body().required("transaction"));
         applied("update", "/acl/rule[name=ssh]", "'value': {'action': 'log'}, 'import': true");
     }
 

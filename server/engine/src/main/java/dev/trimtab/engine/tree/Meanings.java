@@ -128,10 +128,13 @@ public final class Meanings {
         for (Object value : to) {
             String meaning = of(schema, value);
             List<Object> successor = kept.get(meaning);
+            if (!wanted.remove(meaning)) {
+                continue; // it comes twice
+            }
             if (successor != null) {
                 successor.addAll(0, added);
                 added.clear();
-            } else if (old.add(meaning)) {
+            } else if (!old.contains(meaning)) {
                 added.add(value);
             }
         }

@@ -60,9 +60,11 @@ public final class MergedLists {
     MergedLists(DeliveryState state, TargetSnapshot intended, List<LoggedChange> changes) {
         this.state = state;
         this.intended = intended;
+        // A value may be imported into a list that a waiting change writes.
+        boolean hasWrites = changes.stream().anyMatch(change -> !change.isImportAt(state.id()));
         changes.stream()
                 .filter(change -> !state.policy().writesUnread()
-                        && !change.isImportAt(state.id())
+                        && (hasWrites || !change.isImportAt(state.id()))
                         && change.change().model().equals(intended.model().id()))
                 .flatMap(change -> change.lineage().merged().stream())
                 .filter(list -> Nodes.entityAround(intended.model(), list).stream()
@@ -136,6 +138,9 @@ public final class MergedLists {
                         && state.history().undoesDifference(change);
                 next.put(path, isLost ? earlier : merged(at, present, before, after, earlier));
             } else if (isRendered.test(path)) {
+                if (!state.policy().isExclusive() && changed.before().read(at.id()).isEmpty()) {
+                    unowned.add(path);
+                }
                 next.put(path, merged(at, present, before, after, withPrior(at, after, before)));
             } else {
                 next.put(
@@ -152,13 +157,19 @@ public final class MergedLists {
         });
     }
 
-    /** An import of a whole list takes the place of the edits that were still waiting. */
+    /** An import of a whole list takes the place of the edits that were still waiting. One of single values shares a deleted list again. */
     void skip(LoggedChange imported) {
         if (!next.isEmpty() && !imported.lineage().isUndo()) {
             ChangedNodes changed = ChangedNodes.of(imported, imported.edits(), intended);
             next.keySet()
                     .removeIf(list -> changed.contains(list)
                             && !imported.lineage().merged().contains(list));
+            for (Path list : Sets.intersection(imported.lineage().merged(), next.keySet())) {
+                if (changed.contains(list) && Nodes.at(changed.before(), list).isEmpty()) {
+                    overwritten.remove(list);
+                    unowned.add(list);
+                }
+            }
         }
     }
 
@@ -260,10 +271,20 @@ public final class MergedLists {
             shared.removeIf(list -> !merged.contains(list) && changed.contains(list));
             merged.stream()
                     .filter(list -> changed.contains(list)
-                            && (Nodes.at(changed.before(), list).isEmpty() || isOfServices(state, list)))
+                            && (Nodes.at(changed.before(), list).isEmpty()
+                                    || isOfServices(state, list)
+                                    || changes.stream().anyMatch(earlier -> isCreatedByService(list, earlier, to))))
                     .forEach(shared::add);
         }
         state.memory().replace(facts(Sets.difference(known, shared)), facts(Sets.difference(shared, known)));
+    }
+
+    private static boolean isCreatedByService(Path list, LoggedChange change, TargetSnapshot like) {
+        if (!change.change().rendered().test(list)) {
+            return false;
+        }
+        ChangedNodes changed = ChangedNodes.of(change, change.edits(), like, _ -> false);
+        return Nodes.at(changed.before(), list).isEmpty() && changed.contains(list);
     }
 
     private static boolean isOfServices(DeliveryState state, Path list) {

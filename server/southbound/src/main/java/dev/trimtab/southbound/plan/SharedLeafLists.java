@@ -161,7 +161,9 @@ public final class SharedLeafLists {
         NormalizedNode all = merged(new Match(at, LeafLists.node(at.schema(), wanted)), theirs);
         boolean isEmpty = LeafListValues.values(all).isEmpty();
         String json = JsonWriter.text(at.schema(), all);
-        if (!Meanings.areSame(at.schema(), all, ours.node())) {
+        if (basis.memory().isShared(at.path()) && lost.isEmpty()) {
+            shared.add(new Match(at, all));
+        } else if (!Meanings.areSame(at.schema(), all, ours.node())) {
             keptDrift.add(new Node(at.path(), isEmpty ? Kind.ABSENT : Kind.VALUE, json, at.path()));
         }
         return Optional.of(isEmpty ? new Edit.Delete(at.path(), "") : new Edit.Put(at.path(), json, null));
@@ -302,7 +304,7 @@ public final class SharedLeafLists {
             theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
             return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
-            boolean wasShared = from.stream()
+            boolean wasShared = basis.memory().isShared(list.path()) || from.stream()
                     .anyMatch(one -> OwnedListChanges.claims(one)
                             .filter(claims ->
                                     Nodes.at(one, list.path()).stream().anyMatch(ours -> isShared(ours, claims)))

@@ -93,6 +93,9 @@ class DeliveryCheckTest {
             CHOICE          | CORRECT | false | lost_answer, change clock/city=u, colleague clock/utc/offset=c, undo 1
             CHOICE          | REPORT | false | change clock/city=u, colleague -clock, undo 1, undo 2
             RANGES          | REPORT | false | value vlan[.=4], undo 1
+            RANGES          | REPORT | false | prior_import, colleague -vlan[.=2], failed_read, change -vlan
+            RANGES          | CORRECT | false | value vlan[.=4], lost_answer, change -vlan, prior_import
+            RANGES          | CORRECT | false | refusal, service vlan[.=3] vlan[.=5], prior_import, timer
             RANGES          | CORRECT | false | prior_import, value -vlan[.=2], undo 2, timer
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
