@@ -26,7 +26,7 @@ def _removal(number: int, operation: Json) -> Json:
     if operation["operation"] in ("delete", "remove", "move"):
         raise TaskError(f"operation {number} is a {operation['operation']}, which state: absent cannot reverse")
     if operation["operation"] == "add":
-        return operation | {"operation": "remove"}
+        return {"operation": "remove"} | given(operation, "target", "selector", "path", "value", "import")
     value = None if operation["operation"] == "allocate" else operation.get("value")
     has_members = any(isinstance(one, dict) for one in (value if isinstance(value, list) else [value]))
     if has_members and not operation["path"].endswith("]"):
