@@ -42,11 +42,11 @@ options:
         description: The node's value. Quote a string that looks like a number.
         type: raw
       insert:
-        description: The position of the entry in its ordered list.
+        description: The position of the entry in its ordered list, or of the added values in their leaf-list.
         type: str
         choices: [first, last, before, after]
       point:
-        description: The other entry for V(before) and V(after), by its key or its path.
+        description: For V(before) and V(after), the other value, or the other entry by its key or its path.
         type: str
       import:
         description: First imports the entries that the operation refers to, if only the device has them.

@@ -51,18 +51,19 @@ final class UnionCodec implements LeafCodec {
     }
 
     private Object first(Function<LeafCodec, Object> reading, String shown) {
-        InvalidValueException last = InvalidValueException.type("a union has no members");
+        InvalidValueException closest = InvalidValueException.type("a union has no members");
         for (LeafCodec member : members) {
             try {
                 return reading.apply(member);
             } catch (InvalidValueException e) {
-                last = e;
+                // A number that is out of one member's range says more than that it is no text of the next.
+                closest = "range".equals(closest.rule()) ? closest : e;
             }
         }
         throw members.size() == 1
-                ? last
+                ? closest
                 : InvalidValueException.type(
-                        shown + " fits no type of the union; the last one says: " + last.message());
+                        shown + " fits no type of the union; one of them says: " + closest.message());
     }
 
     @Override
