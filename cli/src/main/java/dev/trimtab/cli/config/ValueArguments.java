@@ -63,8 +63,9 @@ final class ValueArguments extends Arguments {
             "--insert WHERE",
             "puts the entry, or the values of --add, first, last, before or after another; without a value, it only moves the entry");
 
-    private final Supplier<String> point =
-            option("--point ENTRY", "with --insert before or after: the other value, or the other entry by its key or its path");
+    private final Supplier<String> point = option(
+            "--point ENTRY",
+            "with --insert before or after: the other value, or the other entry by its key or its path");
 
     ValueArguments(Terminal terminal) {
         this.terminal = terminal;
@@ -99,14 +100,18 @@ final class ValueArguments extends Arguments {
                     "--add and --remove cannot be used with VALUE, a file or --replace; repeat the option for each value");
         }
         if (isPlaced() && added.get().isEmpty()) {
-            throw new WrongInputException("--insert and --point place the values of --add, and --remove has none to place");
+            throw new WrongInputException(
+                    "--insert and --point place the values of --add, and --remove has none to place");
         }
         return Stream.of(Map.entry("remove", removed.get()), Map.entry("add", added.get()))
                 .filter(edit -> !edit.getValue().isEmpty())
                 .map(edit -> {
                     ArrayNode values = JsonNodeFactory.instance.arrayNode();
                     edit.getValue().forEach(text -> values.add(TypedValues.of(scalar(text), at, Nulls.REFUSE)));
-                    return (edit.getKey().equals("add") ? placed("add") : new OperationDto("remove", path.get().text())).withValue(values);
+                    return (edit.getKey().equals("add")
+                                    ? placed("add")
+                                    : new OperationDto("remove", path.get().text()))
+                            .withValue(values);
                 })
                 .toArray(OperationDto[]::new);
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.bench;
 
-import java.util.function.IntToDoubleFunction;
 import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;

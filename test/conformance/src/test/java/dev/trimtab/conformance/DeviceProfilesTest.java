@@ -282,7 +282,9 @@ class DeviceProfilesTest {
 
             Clients.Answer answer = change("delete", PORT, "");
 
-            assertThat(answer.body().at("/targets/0/status").asText()).as("%s", answer).isEqualTo("applied");
+            assertThat(answer.body().at("/targets/0/status").asText())
+                    .as("%s", answer)
+                    .isEqualTo("applied");
         }
     }
 

@@ -148,7 +148,8 @@ class LemmingTest {
         await().atMost(SETTLED)
                 .untilAsserted(() -> assertThat(device.configuration(vlan)).contains("100..104", "106..110"));
         send("POST", "/api/v1/transactions/" + split.path("transaction") + "/rollback", "");
-        await().atMost(SETTLED).untilAsserted(() -> assertThat(device.configuration(vlan)).contains("105"));
+        await().atMost(SETTLED)
+                .untilAsserted(() -> assertThat(device.configuration(vlan)).contains("105"));
 
         device.configure(vlan + "/trunk-vlans", "[200]");
         assertThat(clients.rest("POST", "/api/v1/transactions", edit.formatted("remove", vlan, 200), "")

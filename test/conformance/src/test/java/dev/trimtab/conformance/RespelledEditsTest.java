@@ -1,7 +1,7 @@
 package dev.trimtab.conformance;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -79,7 +79,11 @@ class RespelledEditsTest {
                 0);
         front = new RespellingDevice(device);
         var model = JsonNodeFactory.instance.objectNode();
-        model.putArray("source").addObject().put("file-name", "router.yang").put("implemented", true).put("text", yang);
+        model.putArray("source")
+                .addObject()
+                .put("file-name", "router.yang")
+                .put("implemented", true)
+                .put("text", yang);
         send("PUT", "/api/v1/models/router/1.0.0", model.toString());
     }
 
@@ -134,7 +138,8 @@ class RespelledEditsTest {
         send("POST", "/api/v1/targets/" + target + "/import", "");
 
         assertThat(found("/interfaces/interface", "vlan/trunk-vlans = 105")).containsExactly("trunk");
-        assertThat(found("/instances/instance/default/neighbor", "address = '2001:DB8:0::3'")).hasSize(1);
+        assertThat(found("/instances/instance/default/neighbor", "address = '2001:DB8:0::3'"))
+                .hasSize(1);
     }
 
     @Test
@@ -172,7 +177,8 @@ class RespelledEditsTest {
         correct();
         assertThat(vlans("trunk")).isEmpty();
 
-        Clients.Answer refused = clients.rest("POST", TRANSACTIONS, body(operation("add", VLANS, "'value': 40")), "wait=60");
+        Clients.Answer refused =
+                clients.rest("POST", TRANSACTIONS, body(operation("add", VLANS, "'value': 40")), "wait=60");
 
         assertThat(refused.status()).isEqualTo(502);
         assertThat(refused.body().toString()).contains("cut off all others");
@@ -220,7 +226,10 @@ class RespelledEditsTest {
         applied("update", neighbor, "'value': {'config': {'address': '2001:DB8::A'}}, 'import': true");
         assertThat(drift()).isEmpty();
 
-        applied("update", neighbor.toLowerCase(Locale.ROOT), "'value': {'config': {'address': '2001:db8::a', 'description': 'x'}}");
+        applied(
+                "update",
+                neighbor.toLowerCase(Locale.ROOT),
+                "'value': {'config': {'address': '2001:db8::a', 'description': 'x'}}");
         assertThat(configuration()).contains("2001:DB8::A").doesNotContain("2001:db8::a");
 
         applied("delete", neighbor.toLowerCase(Locale.ROOT), "'import': false");
@@ -256,7 +265,10 @@ class RespelledEditsTest {
         awaitSync("drifted");
 
         Clients.Answer refused = clients.rest(
-                "POST", TRANSACTIONS, body(operation("update", NEIGHBOR + "/config/description", "'value': 'x'")), "wait=60");
+                "POST",
+                TRANSACTIONS,
+                body(operation("update", NEIGHBOR + "/config/description", "'value': 'x'")),
+                "wait=60");
         assertThat(refused.body().toString()).contains("does not show " + INSTANCE, "--correct");
         correct();
         assertThat(onDevice().toString()).contains("global");
@@ -280,8 +292,9 @@ class RespelledEditsTest {
         String action = "/acl/rule[name=ssh]/action";
 
         assertThat(refusal("update", action, "'value': 'log', 'import': true")).contains("set the entry itself");
-        String selected = "{'operation': 'update', 'selector': 'trimtab/name in (%s,%s)', 'path': '%s', 'value': 'log', 'import': true}"
-                .formatted(first, target, action);
+        String selected =
+                "{'operation': 'update', 'selector': 'trimtab/name in (%s,%s)', 'path': '%s', 'value': 'log', 'import': true}"
+                        .formatted(first, target, action);
         JsonNode answer = commit(selected);
 
         assertThat(answer.path("targets").findValuesAsText("target")).containsExactly(first);
@@ -297,7 +310,9 @@ class RespelledEditsTest {
         String other = INSTANCE + "/neighbor[address=2001:db8::3]/config/group";
         applied("update", other.replace("group", "description"), "'value': 'ours', 'import': true");
 
-        assertThat(refusal("update", other, "'value': 'transit'")).contains("--import").doesNotContain("waive");
+        assertThat(refusal("update", other, "'value': 'transit'"))
+                .contains("--import")
+                .doesNotContain("waive");
         applied("update", other, "'value': 'transit', 'import': true");
 
         assertThat(configuration()).contains("'hold-time':90");
@@ -337,7 +352,10 @@ class RespelledEditsTest {
     void sameEditsWorkOverNetconf(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("router.yang"), yang);
         try (var router = new Netconfd(Program.HOME, folder, "--module=router")) {
-            send("PUT", "/system/v1.0.x/system/system/credentials/credential/lab/files", router.credentials(router.port()).toString());
+            send(
+                    "PUT",
+                    "/system/v1.0.x/system/system/credentials/credential/lab/files",
+                    router.credentials(router.port()).toString());
             String connection = "'port': " + router.port() + ", 'protocol': 'netconf', 'credentials': 'lab'";
             target = "filler";
             connect(connection);
@@ -348,7 +366,9 @@ class RespelledEditsTest {
 
             JsonNode removed = applied("remove", VLANS, "'value': 105");
             JsonNode inserted = applied("add", POLICIES, "'value': 'peers', 'insert': 'before', 'point': 'rest'");
-            assertThat(shown()).contains("100..104", "106..110", "['bogons','peers','rest']").doesNotContain("DB8");
+            assertThat(shown())
+                    .contains("100..104", "106..110", "['bogons','peers','rest']")
+                    .doesNotContain("DB8");
             assertThat(refusal("add", vlansOf("open"), "'value': 30")).contains("cut off all others");
             undo(inserted);
             undo(removed);
@@ -421,7 +441,9 @@ class RespelledEditsTest {
     }
 
     private void awaitSync(String sync) {
-        await().untilAsserted(() -> assertThat(send("GET", "/api/v1/targets/" + target, "").at("/state/sync").asText())
+        await().untilAsserted(() -> assertThat(send("GET", "/api/v1/targets/" + target, "")
+                        .at("/state/sync")
+                        .asText())
                 .isEqualTo(sync));
     }
 
@@ -466,10 +488,12 @@ class RespelledEditsTest {
         return onDevice()
                 .findPath("interface")
                 .valueStream()
-                .filter(entry -> entry.path("name").asText().equals(port) && entry.path("vlan").has("trunk-vlans"))
+                .filter(entry -> entry.path("name").asText().equals(port)
+                        && entry.path("vlan").has("trunk-vlans"))
                 .map(entry -> entry.at("/vlan/trunk-vlans")
                         .valueStream()
-                        .sorted(Comparator.comparingInt(one -> Integer.parseInt(one.asText().replaceFirst("\\..*", ""))))
+                        .sorted(Comparator.comparingInt(
+                                one -> Integer.parseInt(one.asText().replaceFirst("\\..*", ""))))
                         .map(RespelledEditsTest::quoted)
                         .collect(Collectors.joining(",", "[", "]")))
                 .findFirst()

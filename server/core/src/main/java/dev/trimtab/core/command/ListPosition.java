@@ -153,7 +153,8 @@ public record ListPosition(Insert insert, String point, List<String> values) {
         } else if (!Meanings.hasOrder(at.schema())) {
             throw malformed(path, "the values of " + path + " have no positions, since the user does not order them");
         } else if (at.schema().isSecret()) {
-            throw malformed(path, "the values of " + path + " are secret, so they cannot be placed; set the whole list");
+            throw malformed(
+                    path, "the values of " + path + " are secret, so they cannot be placed; set the whole list");
         } else if (values.isEmpty()) {
             throw malformed(path, path + " is a leaf-list; to place values in it, add them with 'insert'");
         }

@@ -31,7 +31,10 @@ public final class LeafValues {
         LeafType type = leaf.type();
         return type.takes(text)
                 && type.meaning(type.parse(text))
-                        .equals(type.hasSpellings() && type.takes(canonical) ? type.meaning(type.parse(canonical)) : canonical);
+                        .equals(
+                                type.hasSpellings() && type.takes(canonical)
+                                        ? type.meaning(type.parse(canonical))
+                                        : canonical);
     }
 
     /** Whether a leaf's type is an integer or decimal. */

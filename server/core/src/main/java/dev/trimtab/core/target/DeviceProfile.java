@@ -75,7 +75,11 @@ public record DeviceProfile(
     public static DeviceProfile named(String name) {
         return switch (name) {
             case "ios-xe" -> vendor(Map.of("origin", "rfc7951", "module-names", "rfc7951", "save", "by-device"));
-            case "ios-xr" -> vendor(Map.of("module-names", "first", "save", "by-device"), Habit.REFUSES_WITH_INTERNAL, Habit.ANSWERS_EMPTY);
+            case "ios-xr" ->
+                vendor(
+                        Map.of("module-names", "first", "save", "by-device"),
+                        Habit.REFUSES_WITH_INTERNAL,
+                        Habit.ANSWERS_EMPTY);
             case "sr-linux" -> vendor(Map.of("origin", "openconfig", "save", "never"));
             case "eos" -> vendor(Map.of("save", "never"));
             case "junos" ->

@@ -265,7 +265,8 @@ public final class TransactionService implements AutoCloseable {
 
     /** The same for a command that leaves out some of the {@code requested} operations. Its idempotency key stands for all of them. */
     public CommitResult commit(Command command, List<Operation> requested, BooleanSupplier abandoned) {
-        return commit(command, IdempotencyKey.of(command.idempotencyKey(), requested), AuditEvent.Action.CHANGE, abandoned);
+        return commit(
+                command, IdempotencyKey.of(command.idempotencyKey(), requested), AuditEvent.Action.CHANGE, abandoned);
     }
 
     CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {

@@ -55,7 +55,10 @@ public final class CanonicalPaths {
 
     /** The path with the {@linkplain LeafType#meaning meaning} of each key in its place, for comparing it with another such path. */
     public static Path meaning(LoadedModel model, Path path) {
-        return new CanonicalPaths(model.root(), null, (type, key) -> type.hasSpellings() ? type.meaning(key) : type.normalize(key))
+        return new CanonicalPaths(
+                        model.root(),
+                        null,
+                        (type, key) -> type.hasSpellings() ? type.meaning(key) : type.normalize(key))
                 .path(path);
     }
 

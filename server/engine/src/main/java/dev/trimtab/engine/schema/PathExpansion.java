@@ -175,7 +175,9 @@ public final class PathExpansion {
                     Object stored = requireNonNull(entry.getValue(key.qname()));
                     return value.equals(stored)
                             || (key.hasSpellings()
-                                    ? key.type().meaning(value).equals(key.type().meaning(stored))
+                                    ? key.type()
+                                            .meaning(value)
+                                            .equals(key.type().meaning(stored))
                                     : key.type().normalize(value).equals(stored));
                 });
     }

@@ -68,7 +68,10 @@ final class StoredKeys {
         try {
             return PathResolver.entryId(
                     list,
-                    Streams.zip(list.keyNodes().stream(), texts.stream(), (key, text) -> key.type().parse(text))
+                    Streams.zip(
+                                    list.keyNodes().stream(),
+                                    texts.stream(),
+                                    (key, text) -> key.type().parse(text))
                             .toArray());
         } catch (InvalidValueException _) {
             return null;

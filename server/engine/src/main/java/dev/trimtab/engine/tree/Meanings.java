@@ -120,10 +120,12 @@ public final class Meanings {
         List<Object> staying = filter(schema, present, one -> wanted.contains(one) || !old.contains(one));
         if (schema.type().hasRanges()) {
             Set<String> known = Sets.union(old, ofAll(schema, present));
-            return List.copyOf(ImmutableSet.copyOf(Iterables.concat(staying, filter(schema, to, one -> !known.contains(one)))));
+            return List.copyOf(
+                    ImmutableSet.copyOf(Iterables.concat(staying, filter(schema, to, one -> !known.contains(one)))));
         }
         Map<String, List<Object>> kept = new LinkedHashMap<>();
-        staying.forEach(value -> kept.computeIfAbsent(of(schema, value), _ -> new ArrayList<>()).add(value));
+        staying.forEach(value ->
+                kept.computeIfAbsent(of(schema, value), _ -> new ArrayList<>()).add(value));
         List<Object> added = new ArrayList<>();
         for (Object value : to) {
             String meaning = of(schema, value);

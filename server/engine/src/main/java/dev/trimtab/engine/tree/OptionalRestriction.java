@@ -58,9 +58,10 @@ public record OptionalRestriction(Instance list, Instance mode) {
                             : "A first value would cut off all others. If you mean that, set the whole list"));
         }
         return after.isEmpty()
-                ? Optional.of(new Objection(
-                        "a trunk that loses the last VLAN of its list carries all VLANs",
-                        "If you mean that, delete the whole list. Otherwise set the list to another VLAN, or disable the port"))
+                ? Optional.of(
+                        new Objection(
+                                "a trunk that loses the last VLAN of its list carries all VLANs",
+                                "If you mean that, delete the whole list. Otherwise set the list to another VLAN, or disable the port"))
                 : Optional.empty();
     }
 
@@ -73,7 +74,6 @@ public record OptionalRestriction(Instance list, Instance mode) {
 
     /** Says what it means that the list comes or goes; {@code after} is its JSON, or null. */
     public static String effect(@Nullable String after) {
-        return NO_LIST + ", so the port then carries "
-                + (after == null ? "all of them" : "only " + after);
+        return NO_LIST + ", so the port then carries " + (after == null ? "all of them" : "only " + after);
     }
 }

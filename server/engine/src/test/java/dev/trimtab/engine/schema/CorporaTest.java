@@ -141,22 +141,30 @@ class CorporaTest {
 
         assertThatCode(() -> ServedModel.of(model)).doesNotThrowAnyException();
         assertThat(countFound(model, model.root())).isGreaterThan(10_000);
-        assertSameMeaning(model, "/openconfig-interfaces:interfaces/interface/ethernet/config/mac-address", "00:00:5E:00:53:0A", "00:00:5e:00:53:0a");
+        assertSameMeaning(
+                model,
+                "/openconfig-interfaces:interfaces/interface/ethernet/config/mac-address",
+                "00:00:5E:00:53:0A",
+                "00:00:5e:00:53:0a");
         String neighbor = "/network-instances/network-instance/protocols/protocol/bgp/neighbors/neighbor";
         assertSameMeaning(model, neighbor + "/neighbor-address", "2001:DB8:0::2", "2001:db8::2");
         String sets = "/routing-policy/defined-sets";
-        assertSameMeaning(model, sets + "/prefix-sets/prefix-set/prefixes/prefix/ip-prefix", "2001:DB8::1/32", "2001:db8::1/32");
+        assertSameMeaning(
+                model, sets + "/prefix-sets/prefix-set/prefixes/prefix/ip-prefix", "2001:DB8::1/32", "2001:db8::1/32");
         String members = sets + "/bgp-defined-sets/community-sets/community-set/config/community-member";
         assertSameMeaning(model, members, "openconfig-bgp-types:NO_EXPORT", "NO_EXPORT");
         assertSameMeaning(model, members, "4259840100", "65000:100");
-        var trunk = dev.trimtab.model.Path.parse("/openconfig-interfaces:interfaces/interface[name=a]/ethernet/switched-vlan/config/trunk-vlans");
-        assertThat(OptionalRestriction.at(model, PathResolver.resolve(model, trunk))).isPresent();
+        var trunk = dev.trimtab.model.Path.parse(
+                "/openconfig-interfaces:interfaces/interface[name=a]/ethernet/switched-vlan/config/trunk-vlans");
+        assertThat(OptionalRestriction.at(model, PathResolver.resolve(model, trunk)))
+                .isPresent();
         var metadata = dev.trimtab.model.Path.parse("/@/openconfig-metadata:protobuf-metadata");
         assertThat(PathResolver.resolve(model, metadata).schema().type().base()).isEqualTo(LeafType.Base.BINARY);
     }
 
     private static void assertSameMeaning(LoadedModel model, String leaf, String one, String other) {
-        LeafType type = PathResolver.schemaNode(model, dev.trimtab.model.Path.parse(leaf)).type();
+        LeafType type = PathResolver.schemaNode(model, dev.trimtab.model.Path.parse(leaf))
+                .type();
 
         assertThat(type.meaning(type.parse(one))).isEqualTo(type.meaning(type.parse(other)));
         assertThat(type.normalize(type.parse(one))).isEqualTo(type.parse(one));

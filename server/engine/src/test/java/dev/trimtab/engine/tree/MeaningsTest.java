@@ -111,9 +111,16 @@ class MeaningsTest {
                     before,
                     seed);
             // The device has respelled its list before the undo and the repeat.
-            assertMeans(list, Meanings.merged(list, spelled.apply(Sets.union(present, named)), added, before), before, seed);
             assertMeans(
-                    list, Meanings.merged(list, spelled.apply(Sets.difference(present, named)), removed, before), before, seed);
+                    list,
+                    Meanings.merged(list, spelled.apply(Sets.union(present, named)), added, before),
+                    before,
+                    seed);
+            assertMeans(
+                    list,
+                    Meanings.merged(list, spelled.apply(Sets.difference(present, named)), removed, before),
+                    before,
+                    seed);
             assertThat(add(list, added, spelled.apply(named))).as(seed).isEqualTo(added);
             assertThat(Meanings.merged(list, removed, spelled.apply(named), List.of()))
                     .as(seed)
@@ -122,7 +129,11 @@ class MeaningsTest {
     }
 
     private static List<Object> add(SchemaNode list, List<Object> present, List<Object> named) {
-        return Meanings.merged(list, present, present, Stream.concat(present.stream(), named.stream()).toList());
+        return Meanings.merged(
+                list,
+                present,
+                present,
+                Stream.concat(present.stream(), named.stream()).toList());
     }
 
     private static void assertMeans(SchemaNode list, List<Object> actual, List<Object> expected, String seed) {
@@ -157,7 +168,8 @@ class MeaningsTest {
             String address = List.of("2001:db8::%x", "2001:DB8:0::%X", "2001:0db8:0:0:0:0:0:%04x")
                     .get(random.nextInt(3))
                     .formatted(first);
-            values.add(list.type().parse(list.equals(ADDRESSES) ? address : first == last ? "" + first : first + ".." + last));
+            values.add(list.type()
+                    .parse(list.equals(ADDRESSES) ? address : first == last ? "" + first : first + ".." + last));
         }
         return values;
     }

@@ -70,7 +70,8 @@ public sealed interface Filter {
             if (range != null && wanted != null) {
                 return comparison == Comparison.EQUAL
                         ? range.contains(wanted)
-                        : comparison.holds(range.first() - wanted.first()) || comparison.holds(range.last() - wanted.last());
+                        : comparison.holds(range.first() - wanted.first())
+                                || comparison.holds(range.last() - wanted.last());
             }
             return comparison.holds(LeafValue.of(type, value).compareTo(with))
                     || (comparison == Comparison.EQUAL

@@ -159,7 +159,9 @@ public record Evidence(
         }
         state.records()
                 .partial()
-                .forget(plan.to().revision(), entry -> Nodes.at(plan.to(), entry).isEmpty() && !Nodes.isWithin(entry, Set.copyOf(drifted)));
+                .forget(
+                        plan.to().revision(),
+                        entry -> Nodes.at(plan.to(), entry).isEmpty() && !Nodes.isWithin(entry, Set.copyOf(drifted)));
         MergedLists.noteShared(
                 state,
                 plan.restoration().hasImport()

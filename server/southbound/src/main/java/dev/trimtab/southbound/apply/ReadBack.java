@@ -260,7 +260,10 @@ public final class ReadBack {
         boolean isConfigured = !Nodes.at(intended, fact.path()).isEmpty();
         return switch (fact.kind()) {
             case ADDED -> !isInOurEntry(intended, fact.path());
-            case SHARED -> !isConfigured && !Nodes.isWithin(fact.path(), Set.copyOf(plan.restoration().drifted()));
+            case SHARED ->
+                !isConfigured
+                        && !Nodes.isWithin(
+                                fact.path(), Set.copyOf(plan.restoration().drifted()));
             case KEPT -> isConfigured; // the drift check finds out when it has gone
             case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
         };

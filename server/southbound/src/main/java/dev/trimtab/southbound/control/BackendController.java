@@ -352,7 +352,9 @@ public final class BackendController implements Controller {
         List<Path> places =
                 ImportPlan.places(after, paths).stream().map(Instance::path).toList();
         records().imports().add(after.revision(), places.isEmpty() ? List.of(Path.ROOT) : places);
-        records().partial().forget(after.revision(), entry -> places.isEmpty() || Nodes.isWithin(entry, Set.copyOf(places)));
+        records()
+                .partial()
+                .forget(after.revision(), entry -> places.isEmpty() || Nodes.isWithin(entry, Set.copyOf(places)));
     }
 
     public BackendRecords records() {

@@ -319,7 +319,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
     @Override
     public Event.OfRound write(Command.Write write) throws BackendRefusedException, InterruptedException {
         BackendChange change = write.attempt().plan().change();
-        Event.OfRound result = parts.sender().send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Source.ACKNOWLEDGEMENT));
+        Event.OfRound result = parts.sender()
+                .send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Source.ACKNOWLEDGEMENT));
         if (result instanceof Event.Accepted) {
             context.report().arbitration(backend.arbitrates());
             Optional.ofNullable(change.marks())
@@ -338,7 +339,12 @@ final class AdapterDriver implements Driver, AutoCloseable {
             results.lostTrack();
             throw e;
         }
-        return new Event.Noted(attempt, Evidence.from(Evidence.Source.ACKNOWLEDGEMENT), attempt.goal().allSteps(context), null, "");
+        return new Event.Noted(
+                attempt,
+                Evidence.from(Evidence.Source.ACKNOWLEDGEMENT),
+                attempt.goal().allSteps(context),
+                null,
+                "");
     }
 
     /** An adapter leaves alone what it cannot understand, and corrects the rest even if it refuses some objects. */
@@ -381,7 +387,12 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 deliveries.accepted(sent, steps, carried, results);
             }
         } else if (!plan.change().isEmpty() || !isRepeated) {
-            recorder.confirmed(goal, steps, Evidence.of(plan, Evidence.Source.ACKNOWLEDGEMENT), results.exceptions(sent, goal.steps()), Stream.empty());
+            recorder.confirmed(
+                    goal,
+                    steps,
+                    Evidence.of(plan, Evidence.Source.ACKNOWLEDGEMENT),
+                    results.exceptions(sent, goal.steps()),
+                    Stream.empty());
         }
         return true;
     }

@@ -53,8 +53,8 @@ public record DeviceConfiguration(
     public static DeviceConfiguration of(TargetSnapshot now, DeviceReads reads, DeliveryState state, boolean isIncluded)
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = now.model();
-        PresentTree present =
-                reads.hashed(state.policy()).withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), now.root()));
+        PresentTree present = reads.hashed(state.policy())
+                .withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), now.root()));
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
         filter.skipUnfit(present.foreign());
         var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);

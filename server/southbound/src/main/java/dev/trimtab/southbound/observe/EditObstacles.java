@@ -44,16 +44,20 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                         .stream()
                         .flatMap(why -> list.getValue().stream()
                                 .map(edit -> new Obstacle(
-                                        edit.operation(), edit.at().path(), why.at(edit.at().path()), why.reason()))))
+                                        edit.operation(),
+                                        edit.at().path(),
+                                        why.at(edit.at().path()),
+                                        why.reason()))))
                 .toList();
     }
 
     /** Whether the edits leave none of the configured values in such a list, so that the device's other ones decide. */
     boolean emptiesRestriction() {
         return byList().entrySet().stream()
-                .anyMatch(list -> OptionalRestriction.at(device.model(), list.getKey()).isPresent()
-                        && ResolvedEdit.applied(list.getValue(), list.getKey(), values(list.getKey()))
-                                .isEmpty());
+                .anyMatch(list ->
+                        OptionalRestriction.at(device.model(), list.getKey()).isPresent()
+                                && ResolvedEdit.applied(list.getValue(), list.getKey(), values(list.getKey()))
+                                        .isEmpty());
     }
 
     private Map<Instance, List<ResolvedEdit>> byList() {
@@ -74,10 +78,12 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
             if (edit.operation() instanceof Operation.Values) {
                 continue;
             }
-            if (edit.clears(restriction.list().path()) || edit.written().read(restriction.list().id()).isPresent()) {
+            if (edit.clears(restriction.list().path())
+                    || edit.written().read(restriction.list().id()).isPresent()) {
                 return false;
             }
-            if (edit.clears(restriction.mode().path()) || edit.written().read(restriction.mode().id()).isPresent()) {
+            if (edit.clears(restriction.mode().path())
+                    || edit.written().read(restriction.mode().id()).isPresent()) {
                 isInEffect = restriction.isInEffect(edit.written().intended());
             }
         }
@@ -99,13 +105,15 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                         && !edit.at().schema().repeatsKey())
                 .flatMap(edit -> Streams.findLast(edit.way().filter(Instance::isEntry)).stream()
                         .filter(entry -> present.read(entry.id()).isEmpty() && !exists.test(entry))
-                        .filter(entry -> edits.stream().noneMatch(other -> !other.equals(edit) && creates(other, entry)))
+                        .filter(entry ->
+                                edits.stream().noneMatch(other -> !other.equals(edit) && creates(other, entry)))
                         .map(entry -> {
                             String summary = "neither the configuration nor the device has " + entry.path();
                             return new Obstacle(
                                     edit.operation(),
                                     entry.path(),
-                                    summary + ". Check its name. To create it, set the entry itself, with all its values",
+                                    summary
+                                            + ". Check its name. To create it, set the entry itself, with all its values",
                                     summary);
                         }))
                 .toList();
@@ -122,11 +130,13 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                 .filter(edit -> edit.isRemoval() && !edit.at().schema().type().hasRanges())
                 .flatMap(edit -> {
                     SchemaNode schema = edit.at().schema();
-                    Set<String> staying = Meanings.ofAll(schema, ResolvedEdit.applied(edits, edit.at(), values(edit.at())));
+                    Set<String> staying =
+                            Meanings.ofAll(schema, ResolvedEdit.applied(edits, edit.at(), values(edit.at())));
                     return Meanings.ofAll(schema, edit.values()).stream()
                             .flatMap(value -> staying.stream()
                                     .filter(range -> includes(range, value))
-                                    .map(range -> value + " is a part of the value " + range + " in " + edit.at().path()))
+                                    .map(range -> value + " is a part of the value " + range + " in "
+                                            + edit.at().path()))
                             .map(summary -> new Obstacle(
                                     edit.operation(),
                                     edit.at().path(),
@@ -150,7 +160,8 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                         && !hasPoint(device, move, edit.at()))
                 .map(edit -> {
                     String summary = "the device no longer has the point '"
-                            + ((Operation.Move) edit.operation()).position().point() + "' of " + edit.at().path();
+                            + ((Operation.Move) edit.operation()).position().point() + "' of "
+                            + edit.at().path();
                     return new Obstacle(edit.operation(), edit.at().path(), summary + "; name another one", summary);
                 })
                 .toList();
@@ -163,7 +174,11 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                     ? !Nodes.at(tree, tree.canonical(entry)).isEmpty()
                     : !move.position().point().isEmpty()
                             && move.position()
-                                    .hasPointIn(at.schema(), LeafLists.values(at.schema(), tree.read(at.id()).orElse(null)));
+                                    .hasPointIn(
+                                            at.schema(),
+                                            LeafLists.values(
+                                                    at.schema(),
+                                                    tree.read(at.id()).orElse(null)));
         } catch (FailureException _) {
             return false; // the commit says what is wrong
         }

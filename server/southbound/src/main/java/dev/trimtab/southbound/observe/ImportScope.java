@@ -67,7 +67,9 @@ final class ImportScope {
         List<Instance> references = references(written, Path.ROOT).toList();
         return !references.isEmpty()
                 && references.stream()
-                        .anyMatch(new ReferredNodes(present.served(), merged(present, List.of(written)).root())::dangles);
+                        .anyMatch(new ReferredNodes(
+                                present.served(),
+                                merged(present, List.of(written)).root())::dangles);
     }
 
     /** Whether a tree has inner entries in an entry, and no values of its own there but the keys. */
@@ -92,9 +94,13 @@ final class ImportScope {
 
     /** Returns false if it has taken an outer entry whole instead, as it does in an ordered list. */
     private boolean takeAround(Path node) {
-        for (Path path : Stream.iterate(node.parent(), at -> !at.isRoot(), Path::parent).toList().reversed()) {
+        for (Path path : Stream.iterate(node.parent(), at -> !at.isRoot(), Path::parent)
+                .toList()
+                .reversed()) {
             Instance at = PathResolver.logged(device.model(), path);
-            if (Nodes.isEntity(at) && device.read(at.id()).isPresent() && present.read(at.id()).isEmpty()) {
+            if (Nodes.isEntity(at)
+                    && device.read(at.id()).isPresent()
+                    && present.read(at.id()).isEmpty()) {
                 if (isExclusive || UserOrder.isEntry(at)) {
                     Optional.of(at).filter(this::mayTake).ifPresent(_ -> whole.put(path, at));
                     return false;
@@ -169,7 +175,9 @@ final class ImportScope {
         Predicate<List<Instance>> isEnough = more -> {
             List<Edit> copies = nodes(more).stream()
                     .<Edit>map(at -> new Edit.Put(
-                            at.path(), JsonWriter.text(at.schema(), device.read(at.id()).orElseThrow()), null))
+                            at.path(),
+                            JsonWriter.text(at.schema(), device.read(at.id()).orElseThrow()),
+                            null))
                     .toList();
             return violations(merged(Nodes.written(present, copies), List.of(written))).stream()
                     .allMatch(one -> real.get().contains(one));
@@ -211,7 +219,8 @@ final class ImportScope {
 
     private List<Instance> nodes(List<Instance> more) {
         return Streams.concat(leaves.values().stream(), more.stream(), whole.values().stream())
-                .filter(node -> node.path().elements().size() == 1 || !isTaken(node.path().parent()))
+                .filter(node -> node.path().elements().size() == 1
+                        || !isTaken(node.path().parent()))
                 .distinct()
                 .toList();
     }
@@ -226,7 +235,8 @@ final class ImportScope {
         return entries.isEmpty()
                 ? List.copyOf(leaves.keySet())
                 : entries.stream()
-                        .filter(entry -> entries.stream().noneMatch(inner -> !inner.equals(entry) && entry.contains(inner)))
+                        .filter(entry ->
+                                entries.stream().noneMatch(inner -> !inner.equals(entry) && entry.contains(inner)))
                         .toList();
     }
 
@@ -237,7 +247,8 @@ final class ImportScope {
     }
 
     private static boolean isKey(Instance leaf) {
-        return leaf.schema().isKey() || (Nodes.isValue(leaf.schema()) && leaf.schema().repeatsKey());
+        return leaf.schema().isKey()
+                || (Nodes.isValue(leaf.schema()) && leaf.schema().repeatsKey());
     }
 
     /** The values and the outermost entities in a node. */

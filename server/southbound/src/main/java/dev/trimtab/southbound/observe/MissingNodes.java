@@ -100,7 +100,8 @@ public final class MissingNodes {
                     .map(Instance::path)
                     .findFirst()
                     .orElse(at.isEntry() ? Nodes.list(at.path()) : at.path()));
-        } else if (operation instanceof Operation.Update && entry.filter(at.path()::equals).isPresent()) {
+        } else if (operation instanceof Operation.Update
+                && entry.filter(at.path()::equals).isPresent()) {
             addEntries(edit, at.path());
         } else if (entry.isPresent()) {
             note(entry.get());
@@ -183,8 +184,9 @@ public final class MissingNodes {
     public Found at(DeviceConfiguration found, List<TargetSnapshot> sent) {
         TargetSnapshot device = found.snapshot(present);
         List<ResolvedEdit> shown = ResolvedEdit.all(Lists.transform(edits, ResolvedEdit::operation), device);
-        Predicate<Path> isTheirs =
-                node -> sent.stream().allMatch(one -> Nodes.at(one, node).isEmpty() || !Nodes.at(present, node).isEmpty());
+        Predicate<Path> isTheirs = node -> sent.stream()
+                .allMatch(one -> Nodes.at(one, node).isEmpty()
+                        || !Nodes.at(present, node).isEmpty());
         var scope = new ImportScope(present, device, shown, isAllowed.and(isTheirs), found.isExclusive());
         places.forEach(place -> scope.take(device.canonical(place), partial.contains(place)));
         List<Instance> taken = scope.complete();
@@ -231,7 +233,8 @@ public final class MissingNodes {
         Optional<String> configured = Nodes.json(present, list.path());
         return Nodes.json(device, list.path())
                 .filter(json -> !configured.equals(Optional.of(json))
-                        && sent.stream().allMatch(one -> Nodes.json(one, list.path()).equals(configured)))
+                        && sent.stream()
+                                .allMatch(one -> Nodes.json(one, list.path()).equals(configured)))
                 .map(json -> Operation.Replace.ofJson(present.target(), list.path(), json));
     }
 

@@ -97,8 +97,8 @@ public final class PresentTree {
                                 one.message(),
                                 one.appTag())));
                 reading.unreadable()
-                        .forEach((node, reason) -> foreign.add(
-                                new Violation(spelled(model, node, ours), UNREADABLE, null, reason, null)));
+                        .forEach((node, reason) ->
+                                foreign.add(new Violation(spelled(model, node, ours), UNREADABLE, null, reason, null)));
                 if (decoded.node() != null) {
 
                     NormalizedNode node = at.schema().isKey()
@@ -137,8 +137,7 @@ public final class PresentTree {
 
     private static Path spelled(LoadedModel model, Path node, List<NormalizedNode> ours) {
         return Nodes.isKnown(model, node)
-                ? PathResolver.logged(model, canonical(model, node, ours))
-                        .path()
+                ? PathResolver.logged(model, canonical(model, node, ours)).path()
                 : node;
     }
 

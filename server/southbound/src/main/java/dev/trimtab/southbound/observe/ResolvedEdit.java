@@ -55,12 +55,16 @@ public record ResolvedEdit(Operation operation, Instance at, TargetSnapshot writ
         Operation placed = operation.at(operation.target(), configuration.canonical(operation.path()));
         ResolvedEdit edit = of(operation, configuration).orElse(null);
         Value value = operation.value();
-        if (edit == null || value == null || Nodes.isValue(edit.at.schema()) || !edit.at.schema().hasSpellings()) {
+        if (edit == null
+                || value == null
+                || Nodes.isValue(edit.at.schema())
+                || !edit.at.schema().hasSpellings()) {
             return placed;
         }
         NormalizedNode given;
         try {
-            given = ValueReader.readAnnotated(configuration.model(), edit.at, value).node();
+            given = ValueReader.readAnnotated(configuration.model(), edit.at, value)
+                    .node();
         } catch (FailureException _) {
             return placed;
         }

@@ -132,7 +132,8 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         return plan.removed().stream()
                 .filter(_ -> to.model().root().hasSpellings() && !plan.isWhole())
                 .map(to::canonical)
-                .filter(twin -> !plan.removed().contains(twin) && !Nodes.at(to, twin).isEmpty())
+                .filter(twin ->
+                        !plan.removed().contains(twin) && !Nodes.at(to, twin).isEmpty())
                 .collect(Collectors.toSet());
     }
 

@@ -100,7 +100,9 @@ final class GoneEntries {
             if (!unknown.isEmpty()) {
                 throw unread(unknown);
             }
-        } else if (!isUnread && !configured.isEmpty() && (!mayRewrite || configured.stream().anyMatch(partial::contains))) {
+        } else if (!isUnread
+                && !configured.isEmpty()
+                && (!mayRewrite || configured.stream().anyMatch(partial::contains))) {
             throw refusal(configured, configuration);
         }
         return Set.copyOf(gone);

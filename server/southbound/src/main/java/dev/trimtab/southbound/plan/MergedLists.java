@@ -76,7 +76,8 @@ public final class MergedLists {
 
     /** The places to read. */
     Stream<Path> places() {
-        return Stream.concat(lists.keySet().stream(), restrictions.values().stream().map(RestrictionEdits::mode));
+        return Stream.concat(
+                lists.keySet().stream(), restrictions.values().stream().map(RestrictionEdits::mode));
     }
 
     Set<Path> paths() {
@@ -138,7 +139,8 @@ public final class MergedLists {
                         && state.history().undoesDifference(change);
                 next.put(path, isLost ? earlier : merged(at, present, before, after, earlier));
             } else if (isRendered.test(path)) {
-                if (!state.policy().isExclusive() && changed.before().read(at.id()).isEmpty()) {
+                if (!state.policy().isExclusive()
+                        && changed.before().read(at.id()).isEmpty()) {
                     unowned.add(path);
                 }
                 next.put(path, merged(at, present, before, after, withPrior(at, after, before)));
@@ -181,12 +183,17 @@ public final class MergedLists {
         Set<String> added = Sets.difference(wanted, Meanings.ofAll(schema, before));
         List<Object> staying = Meanings.filter(schema, earlier, one -> !added.contains(one));
         List<Object> removed = Meanings.filter(schema, before, one -> !wanted.contains(one));
-        return Meanings.merged(schema, present, Stream.concat(staying.stream(), removed.stream()).toList(), earlier);
+        return Meanings.merged(
+                schema,
+                present,
+                Stream.concat(staying.stream(), removed.stream()).toList(),
+                earlier);
     }
 
     /** A value that the device had before a service wanted it outlasts the service. */
     private List<Object> withPrior(Instance at, List<Object> after, List<Object> before) {
-        Set<String> prior = LeafListValues.named(at, state.records().prior().read().keySet());
+        Set<String> prior =
+                LeafListValues.named(at, state.records().prior().read().keySet());
         return Stream.concat(after.stream(), Meanings.filter(at.schema(), before, prior::contains).stream())
                 .distinct()
                 .toList();
@@ -223,7 +230,9 @@ public final class MergedLists {
                     ends.add(node(at, result));
                     boolean isShared =
                             state.memory().isShared(path) || (unowned.contains(path) && !overwritten.containsKey(path));
-                    if (!isShared || !Meanings.ofAll(at.schema(), result).containsAll(Meanings.ofAll(at.schema(), configured))) {
+                    if (!isShared
+                            || !Meanings.ofAll(at.schema(), result)
+                                    .containsAll(Meanings.ofAll(at.schema(), configured))) {
                         drifted.add(path);
                     }
                 }

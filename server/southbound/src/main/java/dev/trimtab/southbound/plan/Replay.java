@@ -377,8 +377,8 @@ public final class Replay {
                     undo.revision(),
                     new Saving(
                             undo,
-                            Optional.of(Stream.concat(saved.stream(), more.stream())
-                                    .toList()),
+                            Optional.of(
+                                    Stream.concat(saved.stream(), more.stream()).toList()),
                             saving.named(),
                             true));
         }
@@ -389,12 +389,14 @@ public final class Replay {
         List<Match> present = Nodes.at(shown, path);
         if (restored.kind() == Kind.ORDER) {
             return Optional.of(ChangedNodes.order(shown, path, restored.cause()))
-                    .filter(_ -> UserOrder.isOther(present, restored.text().lines().toList()));
+                    .filter(_ ->
+                            UserOrder.isOther(present, restored.text().lines().toList()));
         }
         boolean isOtherCase = restored.kind() == Kind.VALUE
                 && Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), restored.cause())).stream()
                         .anyMatch(other -> other.path().contains(path));
-        return Optional.of(new Node(path, Kind.ABSENT, "", restored.cause())).filter(_ -> isOtherCase && present.isEmpty());
+        return Optional.of(new Node(path, Kind.ABSENT, "", restored.cause()))
+                .filter(_ -> isOtherCase && present.isEmpty());
     }
 
     /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */

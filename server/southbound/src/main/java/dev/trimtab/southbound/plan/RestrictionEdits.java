@@ -46,10 +46,14 @@ final class RestrictionEdits {
         }
         edits.remove(change.lineage().undone());
         Path list = restriction.list().path();
-        boolean isOfPerson = changed.contains(list) && !change.change().rendered().test(list);
+        boolean isOfPerson =
+                changed.contains(list) && !change.change().rendered().test(list);
         if (!isInEffect || (isOfPerson && !change.lineage().merged().contains(list))) {
             edits.clear();
-        } else if (isOfPerson && wasInEffect && present != null && !change.lineage().isUndo()) {
+        } else if (isOfPerson
+                && wasInEffect
+                && present != null
+                && !change.lineage().isUndo()) {
             start = edits.isEmpty() ? present : start;
             edits.add(change.revision());
         }

@@ -17,15 +17,19 @@ public final class ServiceRestrictions {
     private ServiceRestrictions() {}
 
     /** The list's JSON at the device before and after; one of the two is null. */
-    public record Found(Path list, @Nullable String before, @Nullable String after) {}
+    public record Found(
+            Path list, @Nullable String before, @Nullable String after) {}
 
     public static List<Found> of(LoggedChange change, Plan plan) {
         TargetSnapshot to = plan.to();
         Predicate<Path> isRendered = change.change().rendered();
         List<OptionalRestriction> all = new ArrayList<>();
-        ChangedNodes changed = ChangedNodes.of(change, change.change().requested().isPresent() ? change.edits() : List.of(), to, _ -> false);
+        ChangedNodes changed = ChangedNodes.of(
+                change, change.change().requested().isPresent() ? change.edits() : List.of(), to, _ -> false);
         changed.walk(at -> {
-            OptionalRestriction.at(to.model(), at).filter(_ -> isRendered.test(at.path())).ifPresent(all::add);
+            OptionalRestriction.at(to.model(), at)
+                    .filter(_ -> isRendered.test(at.path()))
+                    .ifPresent(all::add);
             return true;
         });
         List<Path> places = all.stream()
@@ -33,7 +37,9 @@ public final class ServiceRestrictions {
                 .toList();
         PresentTree device = all.isEmpty()
                 ? null
-                : plan.reads().optional(() -> plan.reads().beforeWriting(places, to)).orElse(null);
+                : plan.reads()
+                        .optional(() -> plan.reads().beforeWriting(places, to))
+                        .orElse(null);
         return device == null
                 ? List.of()
                 : all.stream()

@@ -218,7 +218,8 @@ public final class SharedLeafLists {
         Iterator<?> next = LeafListValues.values(ours.node()).iterator();
         List<Object> all = new ArrayList<>();
         List<Object> shown = hasRanges
-                ? Meanings.filter(at.schema(), LeafListValues.values(theirs), one -> !wanted.contains(one) && !sent.contains(one))
+                ? Meanings.filter(
+                        at.schema(), LeafListValues.values(theirs), one -> !wanted.contains(one) && !sent.contains(one))
                 : LeafListValues.values(theirs);
         shown.forEach(value -> {
             String text = Meanings.of(at.schema(), value);
@@ -304,11 +305,12 @@ public final class SharedLeafLists {
             theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
             return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
-            boolean wasShared = basis.memory().isShared(list.path()) || from.stream()
-                    .anyMatch(one -> OwnedListChanges.claims(one)
-                            .filter(claims ->
-                                    Nodes.at(one, list.path()).stream().anyMatch(ours -> isShared(ours, claims)))
-                            .isPresent());
+            boolean wasShared = basis.memory().isShared(list.path())
+                    || from.stream()
+                            .anyMatch(one -> OwnedListChanges.claims(one)
+                                    .filter(claims -> Nodes.at(one, list.path()).stream()
+                                            .anyMatch(ours -> isShared(ours, claims)))
+                                    .isPresent());
             if (wasShared) {
                 throw cannotChange(list, e);
             }

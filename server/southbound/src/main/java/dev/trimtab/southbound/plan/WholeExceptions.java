@@ -55,7 +55,8 @@ record WholeExceptions(DeliveryState state, DeviceReads reads, TargetSnapshot to
             throw device.isPresent() ? GoneEntries.refusal(written, to) : GoneEntries.unread(written);
         }
         Stream<Path> open = lists.stream()
-                .filter(list -> device.filter(shown -> list.allowsAll(shown.tree())).isPresent())
+                .filter(list ->
+                        device.filter(shown -> list.allowsAll(shown.tree())).isPresent())
                 .map(list -> list.list().path());
         return Stream.concat(gone.stream(), open)
                 .map(path -> new Node(path, Kind.ABSENT))
@@ -65,6 +66,7 @@ record WholeExceptions(DeliveryState state, DeviceReads reads, TargetSnapshot to
     private boolean writesIn(Path node, LoggedChange change) {
         return !change.isImportAt(state.id())
                 && !change.lineage().isUndo()
-                && change.edits().stream().anyMatch(edit -> edit instanceof Edit.Put && Nodes.overlap(edit.path(), node));
+                && change.edits().stream()
+                        .anyMatch(edit -> edit instanceof Edit.Put && Nodes.overlap(edit.path(), node));
     }
 }

@@ -71,7 +71,8 @@ final class PriorImport {
                 return result(List.of()); // delivery judges the edits when the device answers
             }
             throw refusal((edits.patterns().isEmpty() ? "the change" : "*") + " depends on what the device of target "
-                    + present.target() + " has, and that cannot be read: " + e.failure().message());
+                    + present.target() + " has, and that cannot be read: "
+                    + e.failure().message());
         }
         List<TargetSnapshot> sent = device.sent();
         judge(found.snapshot(present), sent);
@@ -93,13 +94,11 @@ final class PriorImport {
     }
 
     private MissingNodes missing(Set<Path> partial) {
-        return new MissingNodes(
-                present, standing().filter(edits::imports).toList(), partial, isAllowed);
+        return new MissingNodes(present, standing().filter(edits::imports).toList(), partial, isAllowed);
     }
 
     private Stream<Operation> standing() {
-        return edits.operations().stream()
-                .filter(one -> !(one instanceof Operation.Require) && !skipped.contains(one));
+        return edits.operations().stream().filter(one -> !(one instanceof Operation.Require) && !skipped.contains(one));
     }
 
     private EditObstacles obstaclesAt(TargetSnapshot shown) {
@@ -114,13 +113,15 @@ final class PriorImport {
         List<Obstacle> absent = obstacles.absentEntries(
                 edits::imports,
                 entry -> shown.read(entry.id()).isPresent()
-                        && sent.stream().allMatch(one -> Nodes.at(one, entry.path()).isEmpty()));
+                        && sent.stream()
+                                .allMatch(one -> Nodes.at(one, entry.path()).isEmpty()));
         if (judge(absent, edits.isSelected().and(one -> !SmallEdits.isRelative(one)))) {
             edits.operations().stream().filter(edits.isSelected()).forEach(skipped::add);
         }
         for (Obstacle lost : obstacles.lostPoints()) {
             // An entry is placed among the other configured ones, but a leaf-list is imported as the device has it.
-            if (lost.operation() instanceof Operation.Move move && move.position().values().isEmpty()) {
+            if (lost.operation() instanceof Operation.Move move
+                    && move.position().values().isEmpty()) {
                 remark(lost.summary() + ", so the entry goes where that stood", false, null);
             } else {
                 judge(List.of(lost), _ -> false);
@@ -130,9 +131,8 @@ final class PriorImport {
 
     /** Skips the operations of some obstacles where that is allowed, and otherwise refuses the change. Returns whether it has skipped one. */
     private boolean judge(List<Obstacle> obstacles, Predicate<Operation> maySkip) {
-        List<Obstacle> known = obstacles.stream()
-                .filter(one -> isAllowed.test(one.place()))
-                .toList();
+        List<Obstacle> known =
+                obstacles.stream().filter(one -> isAllowed.test(one.place())).toList();
         for (Obstacle one : known) {
             if (!maySkip.test(one.operation())) {
                 throw refusal("at target " + present.target() + " " + one.refusal());
@@ -159,17 +159,23 @@ final class PriorImport {
             if (Nodes.at(present, path).isEmpty() && isVisible(path)) {
                 throw refusal("* reaches only imported leaf-lists, and the device of target " + present.target()
                         + " also has " + path + ". Name the entries, or first run: trimtab import " + present.target()
-                        + " --path '" + Path.of(new PathElement(path.elements().getFirst().name()))
+                        + " --path '"
+                        + Path.of(new PathElement(path.elements().getFirst().name()))
                         + "' (or with -l, for many targets)");
             }
         }
         Nodes.at(shown, lists.parent()).stream()
-                .flatMap(parent -> Nodes.instance(shown.model(), parent.instance().path().child(lists.elements().getLast())).stream())
+                .flatMap(parent ->
+                        Nodes.instance(
+                                shown.model(),
+                                parent.instance().path().child(lists.elements().getLast()))
+                                .stream())
                 .flatMap(list -> OptionalRestriction.at(shown.model(), list).stream())
                 .filter(one -> one.allowsAll(shown.intended())
                         && present.read(one.list().id()).isEmpty()
                         && isVisible(one.list().path()))
-                .forEach(one -> remark(OptionalRestriction.NO_LIST, true, one.list().path()));
+                .forEach(one ->
+                        remark(OptionalRestriction.NO_LIST, true, one.list().path()));
     }
 
     private boolean isVisible(Path place) {

@@ -149,7 +149,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                                 .partial()
                                 .forget(
                                         one.revision(),
-                                        entry -> Nodes.isWithin(entry, one.found().completed()))));
+                                        entry -> Nodes.isWithin(
+                                                entry, one.found().completed()))));
         return result;
     }
 

@@ -199,13 +199,18 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         "an early applied",
                         Shape.LEAF,
                         MISSING,
-                        Plants.event(Event.Saved.class, saved -> new Event.Verified(saved.attempt(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
+                        Plants.event(
+                                Event.Saved.class,
+                                saved -> new Event.Verified(
+                                        saved.attempt(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
                 new PlantedFault(
                         "a skipped read-back",
                         Shape.LEAF,
                         "5 applied, but",
                         Plants.event(
-                                Event.Accepted.class, accepted -> new Event.Accepted(accepted.write(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
+                                Event.Accepted.class,
+                                accepted -> new Event.Accepted(
+                                        accepted.write(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
                 new PlantedFault(
                         "a refusal that is taken at its word",
                         Shape.LEAF,

@@ -38,7 +38,11 @@ public enum Shape {
             List.of("search[.=u]", "-search[.=a]", "-search"),
             List.of("search[.=c]", "search[.=s]", "-search[.=a]", "-search")),
     /** The device shows neighbouring values as a range. */
-    RANGES("vlan[.=1] vlan[.=2] vlan[.=3]", "vlan[.=3] vlan[.=5]", List.of("-vlan"), List.of("vlan[.=4]", "-vlan[.=2]")),
+    RANGES(
+            "vlan[.=1] vlan[.=2] vlan[.=3]",
+            "vlan[.=3] vlan[.=5]",
+            List.of("-vlan"),
+            List.of("vlan[.=4]", "-vlan[.=2]")),
     LIST(
             "port[a]/text=a port[a]/mtu=9000",
             "port[b]/text=s",

@@ -179,7 +179,10 @@ final class SimulatedServer {
                 Configurations.change(
                                 now,
                                 now.values().edited(step.argument()),
-                                Lineage.NONE.merging(Set.of(step.argument().contains("vlan") ? Configurations.VLANS : Configurations.SEARCH)))
+                                Lineage.NONE.merging(Set.of(
+                                        step.argument().contains("vlan")
+                                                ? Configurations.VLANS
+                                                : Configurations.SEARCH)))
                         .map(this::commit);
             case PRIOR_IMPORT -> importMissing();
             case SERVICE -> Configurations.toggleService(now, step.argument()).map(this::commit);

@@ -32,7 +32,9 @@ record UndoRules(Round round, Effect undone) {
         boolean isOfService = round.step().kind() == Step.Kind.SERVICE;
         // A service saves only the values that it means to overwrite.
         if (isUnverified()
-                || (isOfService && (round.wanted().has(node) || (undone.isPartial() && (!round.changes(node) || node.contains("[.=")))))) {
+                || (isOfService
+                        && (round.wanted().has(node)
+                                || (undone.isPartial() && (!round.changes(node) || node.contains("[.=")))))) {
             return;
         }
         if (undone.wasRead()) {

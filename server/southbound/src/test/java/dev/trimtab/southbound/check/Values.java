@@ -104,10 +104,15 @@ public final class Values {
     private static void merge(SequencedMap<String, String> nodes, String path, JsonNode json) {
         if (json.isArray()) {
             nodes.keySet().removeIf(node -> node.startsWith(path + "[.="));
-            json.valueStream().flatMap(Values::members).forEach(item -> merge(
-                    nodes,
-                    path + (item.isObject() ? "[name=" + item.path("name").asText() : "[.=" + item.asText()) + "]",
-                    item));
+            json.valueStream()
+                    .flatMap(Values::members)
+                    .forEach(item -> merge(
+                            nodes,
+                            path
+                                    + (item.isObject()
+                                            ? "[name=" + item.path("name").asText()
+                                            : "[.=" + item.asText()) + "]",
+                            item));
         } else if (json.isObject()) {
             if (isEntry(path)) {
                 nodes.putIfAbsent(path, "");
@@ -123,7 +128,8 @@ public final class Values {
     private static Stream<JsonNode> members(JsonNode item) {
         String text = item.asText();
         return text.contains("..")
-                ? IntStream.rangeClosed(text.charAt(0), text.charAt(3)).mapToObj(id -> TextNode.valueOf(Character.toString(id)))
+                ? IntStream.rangeClosed(text.charAt(0), text.charAt(3))
+                        .mapToObj(id -> TextNode.valueOf(Character.toString(id)))
                 : Stream.of(item);
     }
 
@@ -131,7 +137,10 @@ public final class Values {
     static String withRanges(String json) {
         return DIGITS.matcher(json).replaceAll(list -> {
             TreeRangeSet<Integer> ids = TreeRangeSet.create();
-            list.group().chars().filter(Character::isDigit).forEach(id -> ids.add(Range.closedOpen(id - '0', id - '0' + 1)));
+            list.group()
+                    .chars()
+                    .filter(Character::isDigit)
+                    .forEach(id -> ids.add(Range.closedOpen(id - '0', id - '0' + 1)));
             return ids.asRanges().stream()
                     .map(one -> one.lowerEndpoint() + 1 == one.upperEndpoint()
                             ? one.lowerEndpoint().toString()

@@ -102,7 +102,8 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         List<Operation> unasked = request.all().stream()
                 .filter(request.imports().negate().and(SmallEdits::isRelative))
                 .toList();
-        List<PriorImports.Import> offered = needed.isEmpty() ? needed : first.imports().offers(principal, unasked);
+        List<PriorImports.Import> offered =
+                needed.isEmpty() ? needed : first.imports().offers(principal, unasked);
         if (!offered.isEmpty()) {
             throw ImportFirst.offering(
                     offered, Problem.of(409, "conflict", "The device has more than the configuration", ""));

@@ -437,11 +437,11 @@ public final class Changes {
             ApiPendingCommitDto pending = pendingCommit(principal, result, options.confirmation());
             String lock = pending == null
                     ? ""
-                    : ". Its targets stay locked until " + pending.deadline() + "; to undo it now, run: trimtab pending cancel "
-                            + pending.id();
-            throw new ProblemException(
-                    Problems.of(new Failure.Refused(refused.target(), refused.transaction(), refused.reason() + lock, 0))
-                            .with("targets", targets(result, false, Optional.of(shown))));
+                    : ". Its targets stay locked until " + pending.deadline()
+                            + "; to undo it now, run: trimtab pending cancel " + pending.id();
+            throw new ProblemException(Problems.of(
+                            new Failure.Refused(refused.target(), refused.transaction(), refused.reason() + lock, 0))
+                    .with("targets", targets(result, false, Optional.of(shown))));
         });
         return shown;
     }

@@ -171,10 +171,12 @@ public record TransactionRequest(
                     + (operation instanceof Operation.Values ? " matches no imported leaf-list" : " matches no entry")
                     + " in target " + unmatched.getFirst();
             if (all.isEmpty()) {
-                throw new Failure.NotFound(sentence + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : ""))
+                throw new Failure.NotFound(
+                                sentence + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : ""))
                         .asException();
             }
-            warnings.add(sentence + unmatched.stream().skip(1).map(target -> ", " + target).collect(Collectors.joining()));
+            warnings.add(sentence
+                    + unmatched.stream().skip(1).map(target -> ", " + target).collect(Collectors.joining()));
         }
         return all;
     }
@@ -210,9 +212,8 @@ public record TransactionRequest(
         NavigableMap<Integer, List<Operation>> rest = new TreeMap<>();
         SetMultimap<Trait, Integer> more = HashMultimap.create(traits);
         operations.forEach((number, plain) -> {
-            List<Operation> standing = plain.stream()
-                    .filter(one -> !plan.skipped().contains(one))
-                    .toList();
+            List<Operation> standing =
+                    plain.stream().filter(one -> !plan.skipped().contains(one)).toList();
             if (standing.size() < plain.size()) {
                 more.put(Trait.SKIPPING, number);
             }

@@ -74,11 +74,11 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
             answer = changes.grouped(answer).withMatched(request.matched());
         }
         if (request.verify() != null && options.dryRun()) {
-            answer = changes.verified()
-                    .plan(call, both.tried(), answer);
+            answer = changes.verified().plan(call, both.tried(), answer);
         }
         if (compares) {
-            answer = answer.withDrift(changes.drift(call.principal(), both.request().all(), result));
+            answer = answer.withDrift(
+                    changes.drift(call.principal(), both.request().all(), result));
         }
         List<String> warnings = Streams.concat(
                         both.request().warnings().stream(),
@@ -131,7 +131,13 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                 Media.ofBody(call.ctx()).strict(),
                 changes::checkCount,
                 changes.expansion(call.principal()));
-        return commit(changes, call.principal(), List.of(), request, changes.options(call).forDryRun(), assumesImport)
+        return commit(
+                        changes,
+                        call.principal(),
+                        List.of(),
+                        request,
+                        changes.options(call).forDryRun(),
+                        assumesImport)
                 .tried();
     }
 
@@ -169,7 +175,10 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                 : PriorImports.Plan.NONE;
         TransactionRequest request = plan.remarks().isEmpty() ? given : given.after(plan);
         var change = new Changes.Request(
-                principal, Stream.concat(drafts.stream(), request.all().stream()).toList(), request.expected(), options);
+                principal,
+                Stream.concat(drafts.stream(), request.all().stream()).toList(),
+                request.expected(),
+                options);
         try {
             if (request.mistakes().isEmpty()) {
                 return new Made(request, commit(changes, change, edits.operations(), plan.imports(), assumesImport));

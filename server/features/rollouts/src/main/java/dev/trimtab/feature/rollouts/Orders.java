@@ -69,12 +69,18 @@ record Orders(Kernel kernel, Subjects subjects) {
                     .filter(operation -> !(operation instanceof Operation.Require)
                             && members.contains(operation.target().value()))
                     .collect(Collectors.groupingBy(
-                            operation -> isSkipping ? operation.path().toString() : one.path("path").asText(),
+                            operation -> isSkipping
+                                    ? operation.path().toString()
+                                    : one.path("path").asText(),
                             TreeMap::new,
                             Collectors.mapping(operation -> operation.target().value(), Collectors.toSet())));
             BiConsumer<String, @Nullable String> add =
                     (kind, value) -> byPath.forEach((at, targets) -> all.add(new Order.Operation(
-                            kind, at, value, targets.equals(members) ? Set.of() : targets, one.path("selector").textValue())));
+                            kind,
+                            at,
+                            value,
+                            targets.equals(members) ? Set.of() : targets,
+                            one.path("selector").textValue())));
             if (!one.path("operation").asText().equals("move")) {
                 add.accept(
                         one.path("operation").asText(),

@@ -90,7 +90,8 @@ final class DeviceSpelling {
                 .computeIfAbsent(
                         entries,
                         _ -> entries.values().stream()
-                                .collect(Collectors.toMap(DeviceSpelling::meaning, entry -> entry, (first, _) -> first)))
+                                .collect(
+                                        Collectors.toMap(DeviceSpelling::meaning, entry -> entry, (first, _) -> first)))
                 .get(meaning(like));
     }
 

@@ -82,8 +82,7 @@ public final class EditPlan {
                 && written(node -> !node.choices().isEmpty()).findAny().isPresent();
         if (deletes.isEmpty()
                 && !needsCases
-                && written(SchemaNode::isKey)
-                        .noneMatch(DeviceSpelling::mayDiffer)
+                && written(SchemaNode::isKey).noneMatch(DeviceSpelling::mayDiffer)
                 && writes().allMatch(write ->
                         codec.root().descendant(write.path()).orElseThrow().kind() == Kind.LEAF)) {
             return Optional.empty();
