@@ -150,6 +150,8 @@ class RespelledEditsTest {
         assertThat(refusal("remove", vlansOf("open"), "'value': 30")).contains("set the whole list to the others");
         assertThat(refusal("remove", vlansOf("single"), "'value': 10")).contains("delete the whole list");
 
+        assertThat(refusal("add", VLANS, "'value': '45..40'")).contains("ends before it begins");
+
         assertThat(device.sets()).isEqualTo(sets);
         applied("replace", vlansOf("open"), "'value': [30], 'import': true");
         assertThat(refusal("remove", vlansOf("open"), "'value': 30")).contains("delete the whole list");
@@ -181,10 +183,46 @@ class RespelledEditsTest {
                 clients.rest("POST", TRANSACTIONS, body(operation("add", VLANS, "'value': 40")), "wait=60");
 
         assertThat(refused.status()).isEqualTo(502);
-        assertThat(refused.body().toString()).contains("cut off all others");
+        assertThat(refused.body().toString()).contains("cut off all others", "Or undo transaction ");
         assertThat(vlans("trunk")).isEmpty();
         applied("replace", VLANS, "'value': [30, 50]");
         assertThat(vlans("trunk")).isEqualTo("[30,50]");
+    }
+
+    @Test
+    void previewOfAnUndoSaysThatItOpensOrCutsATrunk() {
+        JsonNode added = applied("add", vlansOf("single"), "'value': 30");
+        JsonNode removed = applied("remove", VLANS, "'value': 21");
+        assertThat(previewOfUndo(added) + previewOfUndo(removed)).doesNotContain("carries");
+
+        colleague(vlansOf("single"), "[30]");
+        device.delete(target, VLANS);
+
+        assertThat(previewOfUndo(added)).contains("then carries all of them");
+        assertThat(previewOfUndo(removed)).contains("then carries only [21]");
+    }
+
+    private String previewOfUndo(JsonNode change) {
+        return send("POST", TRANSACTIONS + "/" + change.path("transaction") + "/rollback?dry-run=true", "")
+                .toString();
+    }
+
+    @Test
+    void noPolicyMakesATrunkAgainWithOnlySomeOfItsVlans() {
+        applied("add", VLANS, "'value': 30");
+        applied("update", "/interfaces/interface[name=access]/description", "'value': 'ours', 'import': true");
+        device.delete(target, VLANS);
+        colleague("/interfaces/interface[name=trunk]/vlan/interface-mode", "'ACCESS'");
+        colleague("/interfaces/interface[name=access]/description", "'drift'");
+
+        send("PUT", "/system/v1.0.x/system/system/targets/target/" + target + "/connection/drift-interval", "10");
+        await().until(() -> !onDevice().toString().contains("drift"));
+
+        assertThat(vlans("trunk")).isEmpty();
+        assertThat(onDevice().findValuesAsText("interface-mode")).filteredOn("ACCESS"::equals).hasSize(2);
+        awaitSync("drifted");
+        correct();
+        assertThat(vlans("trunk")).isEqualTo("[30]");
     }
 
     @Test
@@ -279,9 +317,11 @@ class RespelledEditsTest {
         applied("update", NEIGHBOR + "/config/description", "'value': 'ours', 'import': true");
 
         applied("update", INSTANCE + "/group[name=transit]/hold-time", "'value': 30, 'import': true");
-        applied("delete", INSTANCE, "'import': true");
+        undo(commit(operation("delete", POLICIES, "'import': false"), operation("delete", "/policies", "'import': false")));
+        applied("delete", INSTANCE, "'import': false");
+        applied("delete", "/policies/policy[name=rest]", "'import': false");
 
-        assertThat(onDevice().toString()).doesNotContain("global", "2001:db8::3");
+        assertThat(onDevice().toString()).doesNotContain("global", "2001:db8::3", "accept");
     }
 
     @Test
@@ -323,6 +363,7 @@ class RespelledEditsTest {
         String insert = "'value': 'peers', 'insert': 'after', 'point': 'bogons'";
         JsonNode inserted = applied("add", POLICIES, insert);
         assertThat(policies()).isEqualTo("['bogons','peers','rest']");
+        assertThat(configuration()).contains("'name':'bogons'", "'name':'rest'");
         assertThat(change("add", POLICIES, insert).path("changed").asBoolean()).isFalse();
 
         JsonNode moved = applied("move", POLICIES, "'value': 'rest', 'insert': 'first'");

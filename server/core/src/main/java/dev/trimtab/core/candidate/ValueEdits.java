@@ -10,6 +10,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.type.IdRange;
 import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,12 @@ final class ValueEdits {
     static void execute(Operation.Values operation, Step.Write step, LoadedModel model, TreeDraft draft) {
         SchemaNode schema = step.at().schema();
         List<Object> named = LeafLists.values(schema, step.node());
+        for (Object value : schema.type().hasRanges() && !operation.isRemoval() ? named : List.of()) {
+            if (IdRange.isReversed(value.toString())) {
+                throw new Failure.Malformed(operation.path(), "the range " + value + " ends before it begins")
+                        .asException();
+            }
+        }
         List<Object> present =
                 LeafLists.values(schema, draft.read(step.at().id()).orElse(null));
         List<Object> next = operation.appliedTo(schema, present, named);

@@ -48,6 +48,11 @@ public record OptionalRestriction(Instance list, Instance mode) {
         return isInEffect(tree) && tree.readNode(list.id()).isEmpty();
     }
 
+    /** Whether one tree has a trunk where a later one has neither that nor its list. */
+    public boolean hasEnded(DataTreeSnapshot before, DataTreeSnapshot after) {
+        return isInEffect(before) && !isInEffect(after) && after.readNode(list.id()).isEmpty();
+    }
+
     /** Why adding or removing single values would do the opposite of what is meant; empty if it would not. */
     public Optional<Objection> objection(List<?> before, List<?> after) {
         if (before.isEmpty()) {

@@ -20,6 +20,11 @@ public record IdRange(int first, int last) {
         return first <= last ? new IdRange(first, last) : null;
     }
 
+    /** Whether a text has the form of a range, and ends before it begins. The models' patterns allow that. */
+    public static boolean isReversed(String text) {
+        return TEXT.matcher(text).matches() && parse(text) == null;
+    }
+
     public boolean contains(IdRange other) {
         return first <= other.first && other.last <= last;
     }

@@ -157,11 +157,16 @@ public record Evidence(
             state.records().imports().release(changes.get());
             forgetHashes(plan, state.memory());
         }
+        // A deleted entry stays marked, since an undo brings back only its part.
         state.records()
                 .partial()
                 .forget(
                         plan.to().revision(),
-                        entry -> Nodes.at(plan.to(), entry).isEmpty() && !Nodes.isWithin(entry, Set.copyOf(drifted)));
+                        entry -> !Nodes.at(plan.to(), entry).isEmpty()
+                                && !plan.from().isEmpty()
+                                && plan.from().stream().allMatch(one -> Nodes.at(one, entry).isEmpty())
+                                && changes.get().stream()
+                                        .noneMatch(one -> one.lineage().isUndo() || one.isImportAt(state.id())));
         MergedLists.noteShared(
                 state,
                 plan.restoration().hasImport()

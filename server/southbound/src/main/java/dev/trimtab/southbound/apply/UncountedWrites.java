@@ -6,10 +6,12 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.Comparison;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Reads what a device has of a write that the server does not count on: one that it has refused, a confirmed commit that it should have rolled
@@ -50,7 +53,7 @@ public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
                 .map(now -> places.stream()
                         .filter(place -> plan.reads()
                                 .shownBefore(place, to)
-                                .map(before -> !before.json(to.model(), place).equals(now.json(to.model(), place)))
+                                .map(before -> !areSame(before, now, PathResolver.logged(to.model(), place)))
                                 .or(() -> Optional.ofNullable(drift.get(place)).map(edit -> isCorrected(now, to, edit)))
                                 .orElseGet(() -> prefers(now, to, base, place)))
                         .toList());
@@ -62,6 +65,14 @@ public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
                 .map(now -> places.stream()
                         .filter(place -> prefers(now, other, intended, place))
                         .toList());
+    }
+
+    private static boolean areSame(PresentTree before, PresentTree now, Instance at) {
+        Optional<NormalizedNode> one = before.tree().readNode(at.id());
+        Optional<NormalizedNode> other = now.tree().readNode(at.id());
+        return one.isPresent() && other.isPresent() && Nodes.isValue(at.schema())
+                ? Meanings.areSame(at.schema(), one.get(), other.get())
+                : UserOrder.isSame(one.orElse(null), other.orElse(null));
     }
 
     /** Of a password, the device shows only that its hash is a new one. */

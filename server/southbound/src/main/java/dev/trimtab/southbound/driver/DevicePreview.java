@@ -33,7 +33,7 @@ import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Replay;
-import dev.trimtab.southbound.plan.ServiceRestrictions;
+import dev.trimtab.southbound.plan.RestrictionEffects;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -334,9 +334,9 @@ public final class DevicePreview {
                 .sorted();
     }
 
-    /** A person's edit that would create or delete such a list is refused. For a service, the preview names it. */
+    /** A person's edit that would create or delete such a list is refused. For a service or an undo, the preview names it. */
     private List<BackendPreview> restrictions(LoggedChange logged, Plan plan) {
-        return ServiceRestrictions.of(logged, plan).stream()
+        return RestrictionEffects.of(logged, plan).stream()
                 .map(one -> new BackendPreview(
                         state().id().name(),
                         "",

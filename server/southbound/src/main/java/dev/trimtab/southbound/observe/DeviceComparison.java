@@ -165,6 +165,7 @@ public final class DeviceComparison {
         }
         if (state.policy().correctsDrift()) {
             returned.addAll(missingAmong(state.records().partial().paths()));
+            endedTrunks().forEach(one -> returned.addAll(List.of(one.list().path(), one.mode().path())));
         }
         var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope.isExclusive) {
@@ -205,6 +206,14 @@ public final class DeviceComparison {
                 .map(Edit::path)
                 .filter(Set.copyOf(entries)::contains)
                 .toList();
+    }
+
+    /** A correction could make those again only with our VLANs. */
+    private Stream<OptionalRestriction> endedTrunks() {
+        return memory.paths(DeviceMemory.Kind.SHARED).stream()
+                .flatMap(list -> Nodes.at(given, list).stream())
+                .flatMap(list -> OptionalRestriction.at(given.model(), list.instance()).stream())
+                .filter(one -> one.hasEnded(given.intended(), present.tree()));
     }
 
     /** Whether a node is in another case of a choice than a configured one. A correction deletes it by writing ours. */

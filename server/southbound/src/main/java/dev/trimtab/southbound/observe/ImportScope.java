@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.observe;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -47,6 +49,12 @@ final class ImportScope {
     /** The entries and containers with presence of which only some leaves are taken. */
     private final Map<Path, Instance> around = new LinkedHashMap<>();
 
+    /** The leaf-lists that the change adds to, and of which nothing is imported. */
+    private final Set<Path> onlyAdded;
+
+    /** The leaf-lists that are imported as the device has them, for the sake of a position. */
+    private final List<Path> placed;
+
     /** @param isExclusive whether a correction would delete the rest of an entry, so that none is taken in part */
     ImportScope(
             TargetSnapshot present,
@@ -57,6 +65,18 @@ final class ImportScope {
         this.present = present;
         this.device = device;
         this.written = written(present, edits);
+        this.placed = edits.stream()
+                .filter(ResolvedEdit::placesValues)
+                .map(edit -> edit.at().path())
+                .toList();
+        this.onlyAdded = edits.stream()
+                .filter(edit -> edit.operation() instanceof Operation.Values && !placed.contains(edit.at().path()))
+                .collect(Collectors.groupingBy(edit -> edit.at().path()))
+                .entrySet()
+                .stream()
+                .filter(list -> list.getValue().stream().noneMatch(ResolvedEdit::isRemoval))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         this.isAllowed = isAllowed;
         this.isExclusive = isExclusive;
     }
@@ -118,7 +138,7 @@ final class ImportScope {
     /** Adds what all that refers to and requires, and returns the nodes to import. */
     List<Instance> complete() {
         TargetSnapshot all = merged(device, List.of(present, written));
-        takeReferred(new ReferredNodes(all.served(), all.root()));
+        takeReferred(new ReferredNodes(all.served(), all.root()), new ReferredNodes(device.served(), device.root()));
         around.keySet().removeIf(this::isTaken);
         List<Instance> optional = new ArrayList<>();
         around.values().stream()
@@ -138,7 +158,7 @@ final class ImportScope {
     }
 
     /** A new value takes the entry that it refers to. What is imported takes only the leaves that it refers to. */
-    private void takeReferred(ReferredNodes referred) {
+    private void takeReferred(ReferredNodes referred, ReferredNodes atDevice) {
         references(written, Path.ROOT).forEach(leaf -> {
             for (Instance target : referred.of(leaf)) {
                 Path entry = DeviceConfiguration.entry(target.path()).orElse(target.path());
@@ -147,18 +167,22 @@ final class ImportScope {
                 }
             }
         });
-        var open = new ArrayDeque<>(references(written, Path.ROOT).toList());
+        var open = new ArrayDeque<Instance>();
+        references(written, Path.ROOT).forEach(leaf -> open.addAll(referred.of(leaf)));
         Set<Path> followed = new HashSet<>();
         do {
-            nodes(List.of()).stream()
-                    .filter(node -> followed.add(node.path()))
-                    .forEach(node -> references(device, node.path()).forEach(open::add));
-            for (Instance target : open.isEmpty() ? List.<Instance>of() : referred.of(open.remove())) {
+            while (!open.isEmpty()) {
+                Instance target = open.remove();
                 if (isOnlyOnDevice(target) && !isTaken(target.path()) && mayTake(target) && takeAround(target.path())) {
                     leaves.put(target.path(), target);
                 }
             }
-        } while (!open.isEmpty() || nodes(List.of()).stream().anyMatch(node -> !followed.contains(node.path())));
+            Stream.concat(placed.stream(), nodes(List.of()).stream().map(Instance::path))
+                    .filter(followed::add)
+                    .flatMap(node -> references(device, node))
+                    .filter(leaf -> !onlyAdded.contains(leaf.path()))
+                    .forEach(leaf -> open.addAll(atDevice.of(leaf)));
+        } while (!open.isEmpty());
     }
 
     private boolean isOnlyOnDevice(Instance node) {
@@ -169,9 +193,9 @@ final class ImportScope {
         return Nodes.isWithin(node, whole.keySet());
     }
 
-    /** Validation tells which leaves the conditions read. If no leaves will do, the outer entries are taken whole. */
+    /** Validation tells which leaves the conditions read; a rule that is broken anyway does not count. If no leaves will do, the outer entries are taken whole. */
     private void takeRequired(List<Instance> optional, TargetSnapshot all) {
-        Supplier<Set<String>> real = Suppliers.memoize(() -> violations(all));
+        Supplier<Set<String>> real = Suppliers.memoize(() -> Sets.union(violations(all), violations(present)));
         Predicate<List<Instance>> isEnough = more -> {
             List<Edit> copies = nodes(more).stream()
                     .<Edit>map(at -> new Edit.Put(

@@ -188,7 +188,7 @@ public final class MissingNodes {
                 .allMatch(one -> Nodes.at(one, node).isEmpty()
                         || !Nodes.at(present, node).isEmpty());
         var scope = new ImportScope(present, device, shown, isAllowed.and(isTheirs), found.isExclusive());
-        places.forEach(place -> scope.take(device.canonical(place), partial.contains(place)));
+        places.forEach(place -> scope.take(device.canonical(place), partial.contains(place) && !Nodes.at(present, place).isEmpty()));
         List<Instance> taken = scope.complete();
         List<Path> named = new ArrayList<>(scope.named());
         List<Operation> operations = new ArrayList<>(
@@ -209,7 +209,12 @@ public final class MissingNodes {
                         merged.add(list.path());
                     }
                 });
-        return new Found(named, operations, merged, scope.partial(), Set.copyOf(Sets.intersection(places, partial)));
+        return new Found(
+                named,
+                operations,
+                merged,
+                scope.partial(),
+                Set.copyOf(Sets.filter(partial, entry -> Nodes.isWithin(entry, places))));
     }
 
     /** Takes the values that some edits of one leaf-list do not name out of it again. A position needs all of them. */

@@ -6,18 +6,19 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.LoggedChange;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the waiting changes of one {@link OptionalRestriction}, so that no edit of single values creates or deletes it. Not thread-safe. */
 final class RestrictionEdits {
     private final OptionalRestriction restriction;
 
-    /** The edits by value that still stand, and what the device would have before the first of them. */
-    private final Set<Revision> edits = new HashSet<>();
+    /** The edits by value that still stand, with their transactions, and what the device would have before the first of them. */
+    private final Map<Revision, Long> edits = new LinkedHashMap<>();
 
     private List<Object> start = List.of();
     private boolean isInEffect;
@@ -55,7 +56,7 @@ final class RestrictionEdits {
                 && present != null
                 && !change.lineage().isUndo()) {
             start = edits.isEmpty() ? present : start;
-            edits.add(change.revision());
+            edits.put(change.revision(), change.transaction());
         }
     }
 
@@ -64,7 +65,16 @@ final class RestrictionEdits {
                 edits.isEmpty() ? Optional.empty() : restriction.objection(start, result);
         if (objection.isPresent()) {
             throw new BackendRefusedException("nothing is sent, since at the device "
-                    + objection.get().at(restriction.list().path()) + ". Or undo this change");
+                    + objection.get().at(restriction.list().path()) + undoAdvice());
         }
+    }
+
+    /** The refusal is also shown for later transactions, which wait behind these. */
+    private String undoAdvice() {
+        String committed = edits.values().stream()
+                .filter(transaction -> transaction != LoggedChange.UNCOMMITTED)
+                .map(String::valueOf)
+                .collect(Collectors.joining(" and "));
+        return committed.isEmpty() ? "" : ". Or undo transaction " + committed;
     }
 }

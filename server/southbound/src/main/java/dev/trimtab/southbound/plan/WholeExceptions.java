@@ -18,12 +18,14 @@ import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the configured nodes that a device is left without, although it gets its whole configuration. */
 record WholeExceptions(DeliveryState state, DeviceReads reads, TargetSnapshot to) {
     /**
-     * Those are the shared leaf-lists without which it allows every value, and the partly imported entries that are gone.
+     * Those are the shared leaf-lists without which it allows every value, and the partly imported entries that are gone. A trunk that has
+     * ended is one of those: the configuration has only some of its VLANs.
      *
      * @param isRequested whether a person has asked for the correction, and so for those entries
      * @throws BackendRefusedException if one of the changes writes in such an entry
@@ -58,9 +60,18 @@ record WholeExceptions(DeliveryState state, DeviceReads reads, TargetSnapshot to
                 .filter(list ->
                         device.filter(shown -> list.allowsAll(shown.tree())).isPresent())
                 .map(list -> list.list().path());
-        return Stream.concat(gone.stream(), open)
-                .map(path -> new Node(path, Kind.ABSENT))
+        Stream<Node> ended = lists.stream()
+                .filter(list -> !isRequested && !Nodes.isWithin(list.list().path(), Set.copyOf(gone)))
+                .flatMap(list -> device.filter(shown -> list.hasEnded(to.intended(), shown.tree())).stream()
+                        .flatMap(shown -> Stream.of(list.list(), list.mode()).map(at -> asShown(at.path(), shown))));
+        return Stream.concat(Stream.concat(gone.stream(), open).map(path -> new Node(path, Kind.ABSENT)), ended)
                 .toList();
+    }
+
+    private Node asShown(Path path, PresentTree device) {
+        return device.json(to.model(), path)
+                .map(json -> new Node(path, Kind.VALUE, json, path))
+                .orElseGet(() -> new Node(path, Kind.ABSENT));
     }
 
     private boolean writesIn(Path node, LoggedChange change) {

@@ -10,9 +10,12 @@ import java.util.List;
 
 /** One transaction's change of one target. */
 public record LoggedChange(long transaction, TargetChange change) {
+    /** The transaction of a dry run. */
+    public static final long UNCOMMITTED = Long.MAX_VALUE;
+
     /** The change of a dry run, which comes after all of the log. */
     public static LoggedChange uncommitted(TargetChange change) {
-        return new LoggedChange(Long.MAX_VALUE, change);
+        return new LoggedChange(UNCOMMITTED, change);
     }
 
     public Revision revision() {

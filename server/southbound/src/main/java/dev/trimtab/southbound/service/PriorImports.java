@@ -22,6 +22,7 @@ import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.MissingNodes;
+import dev.trimtab.southbound.observe.ResolvedEdit;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -108,7 +110,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
      */
     public Plan of(Principal principal, SmallEdits edits) {
         var all = new Plan(new ArrayList<>(), Sets.newIdentityHashSet(), new ArrayList<>());
-        edits.byTarget()
+        edits.alsoImporting(deletesOfPartialEntries(principal, edits.operations()))
+                .byTarget()
                 .gather(Gatherers.mapConcurrent(TARGETS_AT_ONCE, own -> of(principal, own.getKey(), own.getValue())))
                 .flatMap(Optional::stream)
                 .forEach(one -> {
@@ -117,6 +120,26 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                     all.remarks().addAll(one.remarks());
                 });
         return all;
+    }
+
+    /** By itself such a delete would take only the required leaves from an entry that stays. */
+    private Predicate<Operation> deletesOfPartialEntries(Principal principal, List<Operation> operations) {
+        Set<Operation> found = Sets.newIdentityHashSet();
+        operations.stream()
+                .filter(Operation.Delete.class::isInstance)
+                .collect(Collectors.groupingBy(Operation::target))
+                .forEach((target, deletes) -> {
+                    Set<Path> partial = device(target)
+                            .map(device -> Set.copyOf(device.records().partial().paths()))
+                            .orElse(Set.of());
+                    if (!partial.isEmpty()) {
+                        reads.find(principal, Action.READ, target).stream()
+                                .flatMap(reader -> ResolvedEdit.all(deletes, reader.view().snapshot()).stream())
+                                .filter(edit -> partial.contains(edit.at().path()))
+                                .forEach(edit -> found.add(edit.operation()));
+                    }
+                });
+        return found::contains;
     }
 
     /** The imports that could help some refused operations. A device that cannot be read has none. */

@@ -32,6 +32,10 @@ public record SmallEdits(
         return operation instanceof Operation.Values || operation instanceof Operation.Move;
     }
 
+    SmallEdits alsoImporting(Predicate<Operation> more) {
+        return new SmallEdits(operations, isImporting.or(more), isSelected, isMatched, patterns);
+    }
+
     boolean imports(Operation operation) {
         return isRelative(operation) || isImporting.test(operation);
     }

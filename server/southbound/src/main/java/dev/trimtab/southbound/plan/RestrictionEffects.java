@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds each {@link OptionalRestriction} that a service's values create or delete at a device. */
-public final class ServiceRestrictions {
-    private ServiceRestrictions() {}
+/** Finds each {@link OptionalRestriction} that a service's values or an undo create or delete at a device. */
+public final class RestrictionEffects {
+    private RestrictionEffects() {}
 
     /** The list's JSON at the device before and after; one of the two is null. */
     public record Found(
@@ -22,13 +22,16 @@ public final class ServiceRestrictions {
 
     public static List<Found> of(LoggedChange change, Plan plan) {
         TargetSnapshot to = plan.to();
-        Predicate<Path> isRendered = change.change().rendered();
+        boolean isUndo = change.lineage().isUndo();
+        Predicate<Path> isByValue = change.change()
+                .rendered()
+                .or(list -> isUndo && change.lineage().merged().contains(list));
         List<OptionalRestriction> all = new ArrayList<>();
         ChangedNodes changed = ChangedNodes.of(
-                change, change.change().requested().isPresent() ? change.edits() : List.of(), to, _ -> false);
+                change, isUndo || change.change().requested().isPresent() ? change.edits() : List.of(), to, _ -> false);
         changed.walk(at -> {
             OptionalRestriction.at(to.model(), at)
-                    .filter(_ -> isRendered.test(at.path()))
+                    .filter(_ -> isByValue.test(at.path()))
                     .ifPresent(all::add);
             return true;
         });
