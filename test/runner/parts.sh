@@ -16,6 +16,7 @@ define_part server 'the server and the command line, with Keycloak' keycloak
 define_part adapters 'the adapters, without a server'
 define_part netbox 'the NetBox adapter, with a real NetBox' netbox
 define_part boot 'network boot of machines in QEMU' qemu
+define_part routers 'verified changes at BIRD, in network namespaces' bird
 define_part product 'the server with its backends, Git, Prometheus and the Helm chart' prom-label-proxy
 define_part clients "other people's clients, and the device lemming" lemming
 define_part faults 'kills, restarts and network faults of one server'
@@ -57,7 +58,8 @@ run_part() {
     case $part in
         netbox) enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*' ;;
         boot) enqueue test_module boot test/fixtures "$any_tests" NetworkBootTest ;;
-        product) patterns=('!dev.trimtab.fixtures.netbox.*' '!NetworkBootTest') ;;
+        routers) enqueue test_module routers test/fixtures "$any_tests" RealRoutersTest ;;
+        product) patterns=('!dev.trimtab.fixtures.netbox.*' '!NetworkBootTest' '!RealRoutersTest') ;;
         clients) patterns=("${fault_tests[@]/#/!}" '!ClusterFaultsTest') ;;
         faults) enqueue test_module faults test/conformance "$any_tests" "${fault_tests[@]}" ;;
         cluster-*) enqueue test_with_option "-Dtrimtab.faults.seed=${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;

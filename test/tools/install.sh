@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [ansible-test] [flit] [mcp]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [ansible-test] [flit] [mcp]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -49,6 +49,7 @@ OSMOCORE=1.7.0-3   # Debian 12's; its osmo-auc-gen judges Milenage
 NETCONFD=2.13-1    # Debian 12's; with it, the client that reads it for the tests:
 NCCLIENT=0.7.1
 TESTTOOL=10.0.2    # OpenDaylight's NETCONF server
+BIRD=2.0.12-7      # Debian 12's; a routing daemon
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -354,6 +355,20 @@ SCRIPT
     runs qemu "$tools/bin/qemu" --version
 }
 
+# The package is only unpacked, so that no service is started. The tests that use it need root, for network namespaces.
+install_bird() {
+    local program
+    add_package ip iproute2
+    unpack bird "bird2=$BIRD" || return 1
+    for program in bird birdcl; do
+        printf '#!/bin/sh\nLD_LIBRARY_PATH="%s" exec "%s/usr/sbin/%s" "$@"\n' \
+            "$tools/bird/usr/lib/$(uname -m)-linux-gnu" "$tools/bird" $program > "$work/$program"
+        chmod +x "$work/$program"
+        mv -f "$work/$program" "$tools/bin/$program"
+    done
+    runs bird "$tools/bin/bird" --version
+}
+
 install_netconf-testtool() {
     local folder=$tools/netconf-testtool
     rm -rf "$folder"
@@ -499,6 +514,7 @@ version_of() {
         mcp) echo $MCP ;;
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
+        bird) echo $BIRD ;;
         mongod) echo $MONGODB ;;
         netconfd) echo $NETCONFD ;;
         netconf-testtool) echo $TESTTOOL ;;
@@ -524,11 +540,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | ansible-test | flit | mcp) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | ansible-test | flit | mcp) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird ansible-test flit mcp"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu ansible-test flit mcp gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird ansible-test flit mcp gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

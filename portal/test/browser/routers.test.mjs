@@ -78,7 +78,7 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
   await page.getByRole('link', { name: /Wave 1 of 2: MTU 1400 → 9000 on interface 1\/1 of 2 targets/ }).waitFor();
-  await page.getByRole('row', { name: /New logins 1 1/ }).waitFor();
+  await page.getByRole('row', { name: /New logins 2 2/ }).waitFor();
   await look(portal, page, 'routers rollout');
 
   assert.ok(clicks <= 12, `${clicks} clicks`);

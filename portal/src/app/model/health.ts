@@ -10,7 +10,10 @@ export const NOT_KNOWN: Health = { tone: 'neutral', text: 'not known' };
 
 /** How an entry is, by the first rule that fits; nothing if none does. */
 export function healthOf(entry: unknown, rules: HealthRule[] = []): Health | undefined {
-  const rule = rules.find(({ leaf, value }) => String(valueAt(entry, leaf)) === value);
+  const rule = rules.find(({ leaf, value }) => {
+    const text = String(valueAt(entry, leaf));
+    return text === value || text.replace(/^[a-z][\w.-]*:/, '') === value; // an identity has its module in front
+  });
   return rule && { tone: rule.tone === 'unused' ? 'neutral' : rule.tone, text: rule.title };
 }
 

@@ -3,9 +3,17 @@ import { Pill } from '@portal/ui/pill';
 import { PlaceLink } from '@portal/ui/place-link';
 import { parsePath } from '@portal/model/path';
 import { Verification } from './rollouts-api';
-import { OUTCOME, VERDICT } from './words';
+import { OUTCOME, PASSED_IN_PART, VERDICT } from './words';
 
 const LISTED_MAX = 50;
+
+/** The first rows, each with its place and the keys that name it. */
+function placed<Row extends { path: string }>(rows: Row[]) {
+  return rows.slice(0, LISTED_MAX).map(row => {
+    const place = parsePath(row.path);
+    return { ...row, place, keys: place.flatMap(({ keys }) => Object.values(keys)).join(' ') };
+  });
+}
 
 /** What worked before a change, after it, and after its undo. */
 @Component({
@@ -15,10 +23,13 @@ const LISTED_MAX = 50;
     @let one = result();
     <div class="row">
       <h2>Verification</h2>
-      <tt-pill [tone]="words.outcome[one.outcome].tone">{{ words.outcome[one.outcome].text }}</tt-pill>
+      <tt-pill [tone]="outcome().tone">{{ outcome().text }}</tt-pill>
       <div class="grow"></div>
       <ng-content />
     </div>
+    @for (spot of one.blindSpots; track $index) {
+      <p class="spot">{{ spot }}.</p>
+    }
     <table class="table folds">
       <thead>
         <tr>
@@ -59,28 +70,46 @@ const LISTED_MAX = 50;
             }
           </tr>
         }
+        @for (row of created(); track $index) {
+          <tr>
+            <td>
+              <tt-pill tone="neutral">created</tt-pill>
+              <tt-place-link [target]="row.target" [path]="row.place">{{ row.target }} {{ row.keys }}</tt-place-link>
+              <span class="soft"> {{ row.what }}</span>
+            </td>
+            <td data-label="Before">none</td>
+            <td data-label="After">{{ row.state }}</td>
+            @if (isUndone()) {
+              <td></td>
+            }
+          </tr>
+        }
       </tbody>
     </table>
-    @if (one.unlisted || one.differences.length > listed().length) {
+    @if (one.unlisted || one.differences.length > listed().length || (one.created?.length ?? 0) > created().length) {
       <p class="soft">More differences are not listed, or not for you to read.</p>
     }
     @for (line of one.unwatched; track $index) {
       <p class="soft">Not watched {{ line }}.</p>
     }
   `,
-  styles: ':host { display: grid; gap: 6px; } td { overflow-wrap: anywhere; } td tt-pill { margin-right: 6px; }',
+  styles: `
+    :host { display: grid; gap: 6px; }
+    td, .spot { overflow-wrap: anywhere; }
+    td tt-pill { margin-right: 6px; }
+    .spot { margin: 0; }
+    .spot::first-letter { text-transform: uppercase; }
+  `,
 })
 export class VerificationTable {
   readonly result = input.required<Verification>();
 
-  protected readonly words = { outcome: OUTCOME, verdict: VERDICT };
+  protected readonly words = { verdict: VERDICT };
+  protected readonly outcome = computed(() => {
+    const { outcome, blindSpots } = this.result();
+    return outcome === 'passed' && blindSpots?.length ? PASSED_IN_PART : OUTCOME[outcome];
+  });
   protected readonly isUndone = computed(() => this.result().outcome.endsWith('recovered'));
-  protected readonly listed = computed(() =>
-    this.result()
-      .differences.slice(0, LISTED_MAX)
-      .map(row => {
-        const place = parsePath(row.path);
-        return { ...row, place, keys: place.flatMap(({ keys }) => Object.values(keys)).join(' ') };
-      }),
-  );
+  protected readonly listed = computed(() => placed(this.result().differences));
+  protected readonly created = computed(() => placed(this.result().created ?? []));
 }

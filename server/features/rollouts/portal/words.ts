@@ -30,7 +30,9 @@ export const ROLLOUT: Record<Rollout['status'], Word> = {
 /** The status of a rollout, or that of its undo. */
 export function statusOf({ status, undo }: Rollout): Word {
   if (!undo || undo.status === 'rolled-back') return ROLLOUT[status];
-  if (undo.status === 'completed') return { tone: 'neutral', text: 'undone' };
+  if (undo.status === 'completed') {
+    return undo.partial ? { tone: 'waiting', text: 'partly undone' } : { tone: 'neutral', text: 'undone' };
+  }
   return undo.status === 'running'
     ? { tone: 'waiting', text: 'being undone' }
     : { ...ROLLOUT[undo.status], text: `undo: ${ROLLOUT[undo.status].text}` };
@@ -64,6 +66,8 @@ export const OUTCOME: Record<Verification['outcome'], Word> = {
   recovered: { tone: 'waiting', text: 'undone, and recovered' },
   'not-recovered': { tone: 'bad', text: 'undone, and not recovered' },
 };
+
+export const PASSED_IN_PART: Word = { tone: 'waiting', text: 'passed, but not all is watched' };
 
 export const VERDICT: Record<Verification['differences'][number]['verdict'], Word> = {
   lost: { tone: 'bad', text: 'lost' },

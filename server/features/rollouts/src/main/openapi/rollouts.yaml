@@ -300,6 +300,19 @@ components:
               stillBroken: {type: boolean}
         unlisted: {type: boolean, description: 'Whether there are more differences: beyond the first 500, or at places that you may not read.'}
         unwatched: {type: array, items: {type: string}}
+        blindSpots: {type: array, items: {type: string}, description: 'What the change touches, and nothing watches, as in "nothing under /qos is watched".'}
+        created:
+          type: array
+          description: The entries of watched lists that the change has created, with their state after it.
+          items:
+            title: VerifiedEntry
+            type: object
+            required: [target, what, path, state]
+            properties:
+              target: {type: string}
+              what: {type: string}
+              path: {type: string}
+              state: {type: string}
     PlannedWave:
       type: object
       required: [name, targets]
@@ -363,6 +376,7 @@ components:
             status: {type: string, enum: [running, paused, catching-up, going-back, failed, completed, rolled-back, aborted]}
             by: {type: string}
             started: {type: string, format: date-time}
+            partial: {type: boolean, description: 'Whether it has not reached some members, which may still have the change.'}
     RolloutWave:
       type: object
       required: [name, status, clusters]

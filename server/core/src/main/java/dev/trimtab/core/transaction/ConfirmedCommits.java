@@ -3,6 +3,7 @@ package dev.trimtab.core.transaction;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Control.Kind;
@@ -14,6 +15,7 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.command.RollbackCommand;
@@ -49,6 +51,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -202,12 +205,12 @@ public final class ConfirmedCommits {
                 .findFirst();
     }
 
-    /** Undoes such a commit at some targets, and confirms it at the others, in one step. After its deadline all of it is undone. Asks for no rights. */
+    /** Undoes such a commit at some targets, and confirms it at the others, in one step. After its deadline all of it is undone. A value that somebody has set at a device since stays. Asks for no rights. */
     public void settle(String id, long transaction, String why, Predicate<TargetId> isUndone) {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate));
+                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate), Lineage::keepingDrift);
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }
@@ -523,10 +526,10 @@ public final class ConfirmedCommits {
 
     /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
     private CommitResult undo(Stored stored, Source source, Principal by, String why) {
-        return undo(stored, source, by, why, _ -> true);
+        return undo(stored, source, by, why, _ -> true, UnaryOperator.identity());
     }
 
-    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone) {
+    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone, UnaryOperator<Lineage> lineage) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -546,7 +549,7 @@ public final class ConfirmedCommits {
             rollback.requireNoConflict(_ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
-            CommitResult result = transactions.commitUndo(command.with(removal));
+            CommitResult result = transactions.commitUndo(command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply))).with(removal));
             decided(stored);
             Rollback.noteUndone(transaction.index(), result, store);
             return result;

@@ -18,6 +18,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.UnkeyedListNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.opendaylight.yangtools.yang.model.api.DataSchemaNode;
 
@@ -37,6 +38,8 @@ final class TreeMerge {
     void merge(YangInstanceIdentifier id, SchemaNode schema, NormalizedNode node) {
         if (schema.kind() == Kind.LEAF_LIST) {
             mergeLeafList(id, schema, node);
+        } else if (node instanceof UnkeyedListNode) { // its entries have no identity, so it is one value
+            m.write(id, node);
         } else if (!schema.mergesInParts()) {
             m.merge(id, node);
         } else if (node instanceof MapNode map) {

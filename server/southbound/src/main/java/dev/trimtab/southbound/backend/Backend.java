@@ -46,14 +46,24 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /** What a new login has shown, from the least to the most. */
+    enum Access {
+        /** The server cannot open a connection by itself. */
+        NOT_TRIED,
+        WRITE_DENIED,
+        /** Nothing is known about the right to write. */
+        LOGIN,
+        WRITE
+    }
+
     /**
      * Logs in to a device over a new connection, and closes that again. The present session stays. Any thread may call it.
      *
-     * @return false if the server cannot open a connection by itself
+     * @param term for a probe of the right to write, which changes nothing and takes no lock; 0 for no probe
      * @throws BackendUnavailableException if the login fails
      */
-    default boolean logIn() throws BackendUnavailableException {
-        return false;
+    default Access logIn(long term) throws BackendUnavailableException {
+        return Access.NOT_TRIED;
     }
 
     /** Has the device save its running configuration for its next start. */

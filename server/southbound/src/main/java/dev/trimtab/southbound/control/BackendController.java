@@ -80,6 +80,7 @@ import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.StateStream;
 import dev.trimtab.southbound.state.TargetState;
 import dev.trimtab.southbound.state.Telemetry;
 import java.time.Duration;
@@ -106,6 +107,7 @@ public final class BackendController implements Controller {
     private final Runner runner;
     private final Pacer.Turn turn;
     private final ExpectedReboot reboot;
+    private final StateStream stream = new StateStream();
     private volatile @Nullable Session session;
 
     /** What exists while the controller runs. */
@@ -289,17 +291,23 @@ public final class BackendController implements Controller {
         }
     }
 
-    /** Blocks. One failure may be chance, so it tries twice. */
+    /** Blocks. One failure may be chance, so it tries twice. A held device gets no probe. */
     Backends.Login logIn() {
         String failure = "";
         for (int attempt = 0; attempt < 2; attempt++) {
             try {
-                return new Backends.Login(running().backend().logIn(), "");
+                Session running = running();
+                long term = hold().isOn() ? 0 : running.drivers().parts().term();
+                return new Backends.Login(running.backend().logIn(term), "");
             } catch (BackendUnavailableException e) {
                 failure = String.valueOf(e.getMessage());
             }
         }
-        return new Backends.Login(true, failure);
+        return new Backends.Login(Backend.Access.LOGIN, failure);
+    }
+
+    StateStream stream() {
+        return stream;
     }
 
     /** Blocks. */
@@ -679,7 +687,7 @@ public final class BackendController implements Controller {
                         systems -> submit(new Event.SystemsReported(List.copyOf(systems))),
                         shared.clock(),
                         shared.telemetry(),
-                        connection.telemetry().isEnabled()));
+                        connection.telemetry().isEnabled() ? stream : null));
         Runnable onSession = () -> {
             submit(new Event.Signalled());
             Backend connected = backend.get();

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.control;
 
+import com.google.common.collect.Comparators;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.TargetView;
@@ -13,6 +14,7 @@ import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.driver.BackendPreview;
@@ -20,12 +22,15 @@ import dev.trimtab.southbound.loop.Watch;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.FreshState;
+import dev.trimtab.southbound.state.StateStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The targets' backends, without access control. The package {@code service} adds rights and transactions. */
@@ -82,29 +87,52 @@ public interface Backends extends AnswerSource {
     /**
      * The outcome of new logins to the devices of a target.
      *
-     * @param isTried false if a device calls home, so that the server cannot connect to it
+     * @param access the least that one of them has shown
      * @param failure empty unless one has failed
      */
-    record Login(boolean isTried, String failure) {}
+    record Login(Backend.Access access, String failure) {}
 
     /** Logs in anew to each of the target's devices; empty if it has none. A session outlasts the change that locks its user out. Blocks. */
     default Optional<Login> logIn(TargetId target) {
         return of(target).stream()
                 .filter(BackendController::isDevice)
                 .map(BackendController::logIn)
-                .reduce((one, other) ->
-                        new Login(one.isTried && other.isTried, one.failure.isEmpty() ? other.failure : one.failure));
+                .reduce((one, other) -> new Login(
+                        Comparators.min(one.access, other.access), one.failure.isEmpty() ? other.failure : one.failure));
     }
 
-    /** Asks a target's only device for its state at some nodes. Blocks. */
-    default FreshState readState(TargetView target, List<Path> nodes) {
+    /** Asks a target's only backend for its state at some lists. Blocks. */
+    default FreshState readState(TargetView target, List<Path> lists) {
         List<BackendController> all = of(target.snapshot().target());
-        return all.size() == 1 && all.getFirst().isDevice()
+        return all.size() == 1
                 ? all.getFirst()
                         .backend()
-                        .map(device -> FreshState.read(device, target, nodes))
+                        .map(backend -> FreshState.read(backend, target, lists))
                         .orElse(FreshState.NONE)
                 : FreshState.NONE;
+    }
+
+    /**
+     * Brings what a target's backends report up to date. Samples may be old and may lack deletes, so they do not count. Blocks.
+     *
+     * @param present gives the target as it is afterwards
+     */
+    default FreshState reportedState(TargetId target, List<Path> lists, Supplier<Optional<TargetView>> present) {
+        FetchedState polled = refresh(target, lists);
+        List<BackendController> streaming =
+                of(target).stream().filter(one -> one.stream().isCurrent()).toList();
+        boolean isSampled = streaming.stream()
+                .anyMatch(one -> one.connection().telemetry().interval().isPositive());
+        return isSampled || (streaming.isEmpty() && !polled.isAsked())
+                ? FreshState.NONE
+                : present.get().map(view -> FreshState.reported(view, polled)).orElse(FreshState.NONE);
+    }
+
+    /** The changes of state that a target's backends have reported after a time; those of each backend in their order. */
+    default List<StateStream.Transition> transitions(TargetId target, Instant since) {
+        return of(target).stream()
+                .flatMap(one -> one.stream().transitions(since).stream())
+                .toList();
     }
 
     /** Whether each of its backends is known to undo an unconfirmed commit by itself. */

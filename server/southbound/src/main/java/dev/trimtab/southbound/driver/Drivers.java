@@ -165,8 +165,8 @@ public final class Drivers implements AutoCloseable {
             return true;
         } catch (BackendRefusedException _) {
             return true;
-        } catch (BackendUnavailableException _) {
-            return false;
+        } catch (BackendUnavailableException e) {
+            return e.isThrottled();
         }
     }
 

@@ -47,6 +47,11 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
                         .isPresent();
     }
 
+    /** Such an undo is automatic, and the change may be why the device cannot be read. */
+    private boolean endsTimedCommit(LoggedChange undo) {
+        return state.history().undoneBy(undo).filter(undone -> undone.lineage().isTimed()).isPresent();
+    }
+
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
     private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
         TargetSnapshot to = route.to();
@@ -60,7 +65,7 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
         Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
         PresentTree present;
         try {
-            present = wasShown ? read.get() : reads.optional(read).orElse(null);
+            present = wasShown && !endsTimedCommit(undo) ? read.get() : reads.optional(read).orElse(null);
         } catch (BackendRefusedException _) {
             return List.of();
         }

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.state;
 
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.FittingReader;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -13,7 +14,13 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
@@ -21,39 +28,73 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /**
- * What a device answers when it is asked for its state now. A subscription may be sampled rarely, or have fallen silent.
+ * A target's state as it is now.
  *
- * @param view has only that state; null if the device gives none on request
- * @param isUnanswered whether the device has failed to answer
+ * @param view null if there is no such reading
+ * @param unread the nodes below which the state could not be read, and so is not known to be absent
+ * @param isThrottled whether there is no reading because the device limits our calls
  */
-public record FreshState(@Nullable TargetView view, boolean isUnanswered) {
-    public static final FreshState NONE = new FreshState(null, false);
+public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean isThrottled) {
+    public static final FreshState NONE = new FreshState(null, Set.of(), false);
+    public static final FreshState THROTTLED = new FreshState(null, Set.of(), true);
 
-    /** Reads some nodes. The target's reported state stays as it is. Blocks. */
-    public static FreshState read(Backend device, TargetView target, List<Path> nodes) {
+    /** The view, if it has all that the backend has in a list. */
+    public Optional<TargetView> of(Path list) {
+        return Optional.ofNullable(view).filter(_ -> unread.stream().noneMatch(node -> node.contains(list)));
+    }
+
+    /** What the backends have reported, without that which a poll has failed to read. */
+    public static FreshState reported(TargetView view, FetchedState polled) {
+        return new FreshState(view, polled.gaps().stream().map(FetchedState.Gap::path).collect(Collectors.toSet()), false);
+    }
+
+    /** Reads some lists, or the top node of one that the backend does not give by itself. The target's reported state stays as it is. Blocks. */
+    public static FreshState read(Backend backend, TargetView target, List<Path> lists) {
         LoadedModel model = target.model();
         DataTree tree = model.newOperationalTree();
         var draft = new TreeDraft(tree.takeSnapshot().newModification());
+        Map<Path, Boolean> asked = new HashMap<>();
+        Set<Path> unread = new HashSet<>();
         try {
-            for (Path node : nodes) {
-                readings(device, node).forEach(reading -> add(draft, model, reading));
+            for (Path list : lists) {
+                for (Path node : List.of(list, Path.of(list.elements().getFirst()))) {
+                    if (!isRead(list, asked) && !asked.containsKey(node)) {
+                        Optional<List<Backend.Reading>> answer = readings(backend, node);
+                        answer.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
+                        asked.put(node, answer.isPresent());
+                    }
+                }
+                if (!isRead(list, asked)) {
+                    unread.add(list);
+                }
             }
             DataTreeModification modification = draft.finish();
             tree.validate(modification);
             tree.commit(tree.prepare(modification));
-            return new FreshState(target.reporting(tree.takeSnapshot()), false);
-        } catch (BackendUnavailableException _) {
-            return new FreshState(null, true);
+            return new FreshState(target.reporting(tree.takeSnapshot()), unread, false);
+        } catch (BackendUnavailableException e) {
+            return e.isThrottled() ? THROTTLED : NONE;
         } catch (DataValidationFailedException _) {
             return NONE;
         }
     }
 
-    private static List<Backend.Reading> readings(Backend device, Path node) throws BackendUnavailableException {
+    private static boolean isRead(Path list, Map<Path, Boolean> asked) {
+        return asked.entrySet().stream().anyMatch(one -> one.getValue() && one.getKey().contains(list));
+    }
+
+    /** Returns empty if the backend refuses or resets this call. */
+    private static Optional<List<Backend.Reading>> readings(Backend backend, Path node)
+            throws BackendUnavailableException {
         try {
-            return device.readState(node);
+            return Optional.of(backend.readState(node));
         } catch (BackendRefusedException _) {
-            return List.of();
+            return Optional.empty();
+        } catch (BackendUnavailableException e) {
+            if (e.isReset()) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,9 @@ public final class Observation {
     private final Consumer<List<SystemHealth>> onSystems;
     private final InstantSource clock;
     private final Telemetry telemetry;
-    private final boolean followsState;
+    /** Null if the state is not followed. */
+    private final @Nullable StateStream stream;
+
     private long session;
 
     public Observation(
@@ -51,7 +54,7 @@ public final class Observation {
             Consumer<List<SystemHealth>> onSystems,
             InstantSource clock,
             Telemetry telemetry,
-            boolean followsState) {
+            @Nullable StateStream stream) {
         this.id = id;
         this.model = model;
         this.targets = targets;
@@ -59,7 +62,7 @@ public final class Observation {
         this.onSystems = onSystems;
         this.clock = clock;
         this.telemetry = telemetry;
-        this.followsState = followsState;
+        this.stream = stream;
     }
 
     /** Begins with a session that it has not seen. */
@@ -74,13 +77,14 @@ public final class Observation {
 
     private void followState(Backend backend, long now) {
         try {
-            if (followsState && hasState(model.root())) {
+            StateStream followed = stream;
+            if (followed != null && hasState(model.root())) {
                 telemetry.initialSync().awaitEnd();
                 new ReportSubscription(
                                 backend,
                                 now,
                                 Path.ROOT,
-                                () -> new Reported(id, model, targets, clock, telemetry),
+                                () -> new Reported(id, model, targets, clock, telemetry, followed),
                                 telemetry.pacer().turn(),
                                 report::subscriptionError)
                         .begin();

@@ -87,11 +87,16 @@ final class ReportSubscription {
         @Override
         public void told(List<Path> gone, List<Reading> news) {
             follower.told(gone, news);
-            synced();
+            answered();
         }
 
         @Override
         public void synced() {
+            follower.synced();
+            answered();
+        }
+
+        private void answered() {
             if (!hasAnswered) {
                 show("");
             }

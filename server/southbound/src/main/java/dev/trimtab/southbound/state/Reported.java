@@ -23,8 +23,10 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +56,11 @@ final class Reported implements ReportListener {
     private final InstantSource clock;
     private final Telemetry telemetry;
     private final Shares.Lease room;
+    private final StateStream stream;
+
+    /** The leaves that the present report has deleted, with their values. A poll deletes all, and tells most of them again. */
+    private final Map<Path, String> deleted = new HashMap<>();
+
     private DataTree tree;
     /** The updates since the state was last published; null if there are none. */
     private @Nullable TreeDraft draft;
@@ -62,7 +69,8 @@ final class Reported implements ReportListener {
     private boolean wasFull;
     private boolean ended;
 
-    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, Telemetry telemetry) {
+    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, Telemetry telemetry, StateStream stream) {
+        this.stream = stream;
         this.telemetry = telemetry;
         this.room = telemetry.budget().lease(backend.toString());
         this.backend = backend;
@@ -85,12 +93,28 @@ final class Reported implements ReportListener {
         TreeDraft now = draft;
         gone.forEach(path -> delete(now, path));
         news.forEach(reading -> put(now, reading));
+        deleted.forEach((leaf, value) -> {
+            if (model.root().descendant(leaf).filter(one -> !one.config() && keylessAbove(leaf, one) == null).isPresent()) {
+                stream.add(clock.instant(), leaf, value, "");
+            }
+        });
+        deleted.clear();
+    }
+
+    @Override
+    public void synced() {
+        stream.synced(this);
+    }
+
+    synchronized boolean hasEnded() {
+        return ended;
     }
 
     private void delete(TreeDraft now, Path path) {
         try {
             for (Match match : PathResolver.expand(model, CanonicalPaths.of(model, path, null), now)) {
                 makeRoom(-count(match));
+                Leaves.texts(match.instance(), match.node(), STATE, Visibility.ALL, deleted::put);
                 TreeEdits.delete(now, match.instance());
             }
         } catch (FailureException e) {
@@ -179,8 +203,17 @@ final class Reported implements ReportListener {
     }
 
     private void putLeaf(TreeDraft now, Instance leaf, @Nullable NormalizedNode value) {
-        if (value != null && (now.read(leaf.id()).isPresent() || makeRoom(1))) {
-            TreeEdits.put(now, model, leaf, value);
+        NormalizedNode old = now.read(leaf.id()).orElse(null);
+        if (value == null || (old == null && !makeRoom(1))) {
+            return;
+        }
+        TreeEdits.put(now, model, leaf, value);
+        String gone = deleted.isEmpty() ? null : deleted.remove(leaf.path());
+        if (!(value.body() instanceof Number)) {
+            String before = old != null && !old.body().equals(value.body()) ? JsonWriter.text(leaf.schema(), old) : gone;
+            if (before != null) {
+                stream.add(clock.instant(), leaf.path(), before, JsonWriter.text(leaf.schema(), value));
+            }
         }
     }
 

@@ -59,7 +59,8 @@ class ReportedTest {
                 MODELS.require(new ModelId("meter", "1.0.0")).model(),
                 server.targets(),
                 Clock.systemUTC(),
-                telemetry);
+                telemetry,
+                new StateStream());
         reported.told(
                 List.of(),
                 IntStream.range(0, leaves)

@@ -11,30 +11,44 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The health and the figures that every model with the modules of OpenConfig or the IETF has, unless its own hints name others. */
-final class StandardHints {
+/**
+ * The health and the figures that every model with the modules of OpenConfig or the IETF has, unless its own hints name others.
+ *
+ * <p>A verified change reads three more members of {@code standard-hints.json}. {@code count} names a leaf with the number of an entry's
+ * prefixes, or the state of an inner list without keys. {@code transitions} names counters, each with the most that one fall adds to
+ * it. {@code since} names the time at which the entry came up.
+ */
+public final class StandardHints {
     private static final JsonNode STANDARD = Hints.file("standard-hints.json");
 
     private StandardHints() {}
 
+    /** The standard hints of the lists that a model has, by the paths of those. The caller must not change them. */
+    public static Map<String, JsonNode> of(LoadedModel model) {
+        Map<String, JsonNode> all = new LinkedHashMap<>();
+        for (JsonNode standard : STANDARD) {
+            for (JsonNode path : standard.path("lists")) {
+                model.root()
+                        .descendant(Path.parse(path.asText()))
+                        .ifPresent(list -> all.put(list.path().toString(), standard));
+            }
+        }
+        return all;
+    }
+
     /** @param hints the model's own, by the paths of their nodes */
     static void addTo(Map<String, ObjectNode> hints, LoadedModel model) {
         Map<String, String> figures = new LinkedHashMap<>();
-        for (JsonNode standard : STANDARD) {
-            for (JsonNode path : standard.path("lists")) {
-                SchemaNode list =
-                        model.root().descendant(Path.parse(path.asText())).orElse(null);
-                List<JsonNode> rules = list == null ? List.of() : rules(standard, list);
-                if (list != null
-                        && rules.stream()
-                                .anyMatch(rule -> rule.path("tone").asText().equals("good"))) {
-                    hint(hints, list.path().toString())
-                            .putIfAbsent("health", Json.array().addAll(rules));
-                    figures.putIfAbsent(
-                            standard.path("figure").asText(), list.path().toString());
+        of(model).forEach((path, standard) -> {
+            List<JsonNode> rules =
+                    rules(standard, model.root().descendant(Path.parse(path)).orElseThrow());
+            if (rules.stream().anyMatch(rule -> rule.path("tone").asText().equals("good"))) {
+                hint(hints, path).putIfAbsent("health", Json.array().addAll(rules));
+                if (standard.has("isFigure")) {
+                    figures.putIfAbsent(standard.path("title").asText(), path);
                 }
             }
-        }
+        });
         if (!figures.isEmpty()) {
             ArrayNode all = Json.array();
             figures.forEach((title, path) -> all.addObject().put("title", title).put("path", path));

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,13 +92,25 @@ public final class ListHealth {
         }
     }
 
-    private record Rule(String leaf, String value, Optional<Health> health) {
-        static Rule of(JsonNode hint) {
+    /** One rule of a hint: an entry whose leaf has the value has this health. */
+    public record Rule(String leaf, String value, Optional<Health> health) {
+        /** Reads one member of a hint's {@code health}. */
+        public static Rule of(JsonNode hint) {
             var tone = Tone.valueOf(hint.path("tone").asText().toUpperCase(Locale.ROOT));
             return new Rule(
                     hint.path("leaf").asText(),
                     hint.path("value").asText(),
                     Optional.of(new Health(hint.path("title").asText(), tone)));
+        }
+
+        /** The health by the first rule that fits; empty if none does. */
+        public static Optional<Health> first(List<Rule> rules, RowQuestion.Row row) {
+            for (Rule rule : rules) {
+                if (rule.value().equals(row.value(rule.leaf()))) {
+                    return rule.health();
+                }
+            }
+            return Optional.empty();
         }
     }
 
@@ -115,18 +125,9 @@ public final class ListHealth {
             RowQuestion.Result found = question.ask(target);
             return new Result(
                     found.rows().stream()
-                            .map(row -> new Entry(row, health(row)))
+                            .map(row -> new Entry(row, Rule.first(rules, row)))
                             .toList(),
                     found.gap());
-        }
-
-        private Optional<Health> health(RowQuestion.Row row) {
-            for (Rule rule : rules) {
-                if (rule.value().equals(row.value(rule.leaf()))) {
-                    return rule.health();
-                }
-            }
-            return Optional.empty();
         }
     }
 
@@ -154,18 +155,8 @@ public final class ListHealth {
         return new ListHealth("/interfaces/interface", hints);
     }
 
-    /** The lists that have a health, by their paths. One path stands for all lists of ports. */
-    public static SortedMap<String, ListHealth> all(Map<String, ObjectNode> hints) {
-        SortedMap<String, ListHealth> all = new TreeMap<>();
-        new TreeMap<>(hints).forEach((path, hint) -> {
-            if (hint.has("health") && !(isPorts(path) && all.keySet().stream().anyMatch(ListHealth::isPorts))) {
-                all.put(path, new ListHealth(path, hints));
-            }
-        });
-        return all;
-    }
-
-    private static boolean isPorts(String path) {
+    /** Whether a list has a device's ports. A model may have several such lists, of which a device reports one. */
+    public static boolean isPorts(String path) {
         return PORTS.matcher(MODULE.matcher(path).replaceAll("")).matches();
     }
 

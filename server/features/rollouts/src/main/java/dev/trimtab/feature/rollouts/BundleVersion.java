@@ -157,7 +157,10 @@ record BundleVersion(Rollout rollout, Deployment deployment) implements Subject 
     public Result finish(String comment, ObjectNode answer) {
         Set<String> left = left().keySet();
         VersionChange change = deployment.change();
-        change.setDeployment(rollout.version(), rollout.downgrade());
+        change.setDeployment(rollout.version(), rollout.downgrade() && !left.isEmpty());
+        if (rollout.downgrade() && left.isEmpty()) {
+            change.endDowngrade();
+        }
         for (Cluster cluster : deployment.clusters()) {
             if (cluster.wanted().equals(rollout.version())) {
                 change.unpin(cluster);

@@ -2,6 +2,7 @@ package dev.trimtab.feature.rollouts;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
@@ -11,18 +12,26 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.StateReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the backends of targets have answered to the transactions of a rollout, at one moment. Not thread-safe. */
 final class Evidence {
     private static final List<String> BEST_FIRST = List.of("ready", "progressing", "unknown", "failed");
     private static final Report READY = new Report("ready", "", true);
 
+    /** The reason of a backend that has taken a transaction, and shows something else, begins so. */
+    static final String DIFFERS = "differs: ";
+
     private final Targets targets;
+    private final Outcomes outcomes;
+    private final SortedMap<Long, Map<TargetId, Revision>> transactions;
     private final boolean trustsAdapters;
     private final Map<String, DataNode> entries;
     private final Map<TargetId, Long> latest = new HashMap<>();
@@ -30,6 +39,9 @@ final class Evidence {
 
     /** The targets whose last transaction was undone in place of its confirmation, with the revision that it had made. */
     private final Map<TargetId, Revision> cancelled = new HashMap<>();
+
+    /** The targets at which the rollout has taken a transaction back, with that transaction. */
+    private final Map<TargetId, Long> takenBack = new HashMap<>();
 
     /** By transaction: the worst of the targets that only services have written in it. */
     private final Map<Long, Report> rendered = new HashMap<>();
@@ -50,12 +62,14 @@ final class Evidence {
 
     /**
      * @param transactions the revisions that each has led to
+     * @param undone those of them that the rollout has taken back
      * @param own the targets that have got the change themselves
      * @param trustsAdapters whether it counts if an adapter has handed a change on, and cannot read whether it is in effect
      */
     Evidence(
             Kernel kernel,
             SortedMap<Long, Map<TargetId, Revision>> transactions,
+            List<Long> undone,
             Set<String> own,
             boolean trustsAdapters) {
         this.targets = kernel.targets();
@@ -63,7 +77,9 @@ final class Evidence {
         entries = DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE)
                 .at("system", "targets")
                 .entries("target", "name");
-        var outcomes = new Outcomes(kernel.store(), targets::backends);
+        this.transactions = transactions;
+        outcomes = new Outcomes(kernel.store(), targets::backends);
+        undone.forEach(index -> transactions.getOrDefault(index, Map.of()).keySet().forEach(target -> takenBack.put(target, index)));
         transactions.forEach((index, revisions) -> revisions.keySet().forEach(target -> latest.put(target, index)));
         var marks = new RevisionMarks(kernel.store(), targets);
         transactions.forEach((index, revisions) -> {
@@ -95,6 +111,42 @@ final class Evidence {
         return cancelled.containsKey(target);
     }
 
+    boolean wasTakenBack(TargetId target) {
+        return takenBack.containsKey(target);
+    }
+
+    /** Whether a target's backend has taken the last transaction, and cannot show that it has. */
+    boolean isUnread(TargetId target) {
+        TargetResult answer = answers.get(target);
+        return answer != null
+                && (answer.status() == TargetResult.Status.NOT_VERIFIED
+                        || targets.settings(target).stream()
+                                .flatMap(settings -> settings.backends().values().stream())
+                                .anyMatch(connection -> connection.adapter() == null && !connection.drift().readsBack()));
+    }
+
+    /** The answer to the undo of an unconfirmed transaction, while that undo is the target's newest. */
+    private @Nullable TargetResult ofCancellation(TargetId target, Revision undone) {
+        return targets.find(target)
+                .map(TargetView::snapshot)
+                .filter(present -> present.revision().equals(undone.next()))
+                .flatMap(present -> answer(present.transaction(), target, present.revision()))
+                .orElse(null);
+    }
+
+    private Optional<TargetResult> answer(long index, TargetId target, @Nullable Revision revision) {
+        return revision == null ? Optional.empty() : outcomes.of(index, Map.of(target, revision)).stream().findFirst();
+    }
+
+    /** Whether the last transaction undoes one that the backend could show. It then has to show the undo too. */
+    private boolean owesEvidence(TargetId target) {
+        Long index = takenBack.get(target);
+        return index != null
+                && answer(index, target, transactions.getOrDefault(index, Map.of()).get(target))
+                        .filter(forward -> forward.status() == TargetResult.Status.NOT_VERIFIED)
+                        .isEmpty();
+    }
+
     Report of(TargetId target) {
         return ofBackend(target).orWorse(rendered.getOrDefault(latest(target), READY));
     }
@@ -104,7 +156,7 @@ final class Evidence {
             return READY;
         }
         Revision undone = cancelled.get(target);
-        TargetResult answer = undone == null ? answers.get(target) : null;
+        TargetResult answer = undone == null ? answers.get(target) : ofCancellation(target, undone);
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
         String sync = state.text("sync");
         if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
@@ -113,7 +165,7 @@ final class Evidence {
                     && !answer.wasRefused();
             return isCorrected
                     ? READY
-                    : new Report("failed", (answer.wasRefused() ? "refused: " : "differs: ") + answer.message(), false);
+                    : new Report("failed", (answer.wasRefused() ? "refused: " : DIFFERS) + answer.message(), false);
         }
         long applied = Long.parseLong("0" + state.text("applied-revision"));
         boolean isConfirmed = undone == null ? answer != null || !latest.containsKey(target) : applied > undone.value();
@@ -128,11 +180,16 @@ final class Evidence {
         boolean isVerifiedSince = answer != null
                 && applied >= answer.revision().value()
                 && (sync.equals("in-sync") || state.text("cause").equals(Cause.NOT_SHOWN.word()));
-        if (answer != null
-                && answer.status() == TargetResult.Status.NOT_VERIFIED
-                && !trustsAdapters
-                && !isVerifiedSince) {
-            return new Report("unknown", "it cannot be read whether the change is in effect", false);
+        if (answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters) {
+            boolean isOwed = owesEvidence(target);
+            if (isOwed && !sync.equals("in-sync") && answer.message().contains(StateReport.NOT_SHOWN)) {
+                return new Report("failed", DIFFERS + answer.message(), false);
+            }
+            if (!isVerifiedSince) {
+                return isOwed
+                        ? new Report("progressing", "it cannot be read whether the undo is in effect", false)
+                        : new Report("unknown", "it cannot be read whether the change is in effect", false);
+            }
         }
         return isConfirmed
                 ? new Report("ready", answer == null ? "" : answer.message(), true)

@@ -101,7 +101,7 @@ final class HealthCheck {
         }
     }
 
-    private void fail(Member member, String what) {
+    void fail(Member member, String what) {
         String reason = member.reason().isEmpty() ? what : what + ": " + member.reason();
         failed.put(member.name(), failed.size() < REASONS_MAX ? Ascii.truncate(reason, REASON_CHARS_MAX, "...") : "");
     }

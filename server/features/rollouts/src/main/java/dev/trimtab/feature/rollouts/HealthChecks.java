@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.contract.rollouts.VerificationDto;
@@ -14,8 +15,10 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.rollouts.health.Changes;
 import dev.trimtab.feature.rollouts.health.HealthGate;
 import dev.trimtab.feature.rollouts.health.HealthReport;
+import dev.trimtab.feature.rollouts.health.Inquiries.Occasion;
 import dev.trimtab.feature.rollouts.health.Snapshot;
 import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.model.TargetId;
@@ -23,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,12 +104,12 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
     }
 
     /** Looks at what works now. Refuses an order of which nothing could be watched. Blocks. */
-    Plan plan(Principal reader, Order order) {
+    Plan plan(Principal reader, Order order, TransactionWrites.Tried tried, Occasion occasion) {
         Verifier verifier = subject(reader, order).verifier().orElse(null);
         if (verifier == null) {
             return Plan.NONE;
         }
-        Snapshot baseline = verifier.baseline(order.places().keySet());
+        Snapshot baseline = verifier.baseline(order.places().keySet(), occasion);
         var report = new HealthReport(kernel.reads(), reader);
         List<String> unwatched = report.unwatched(baseline.gaps());
         if (baseline.isBlind()) {
@@ -115,10 +119,12 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                                     .map(gap -> ". Not watched " + gap)
                                     .collect(Collectors.joining()));
         }
+        Changes changes = Changes.of(List.of(tried.result().targets()), subjects.verifications.backends(), UnaryOperator.identity());
         return new Plan(
                 report.watched(baseline, verifier.gate()),
                 unwatched,
-                Stream.concat(
+                Streams.concat(
+                                report.blindSpots(baseline, changes).stream(),
                                 report.idleExpectations(baseline, verifier.gate()).stream(),
                                 unknownNames(verifier.gate()))
                         .toList());
@@ -128,9 +134,10 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         return gate.expected().stream()
                 .filter(name -> !name.startsWith("/")
                         && !name.equals(HealthGate.LOGIN)
+                        && !name.equals(HealthGate.WRITE)
                         && !subjects.verifications.isFault(name))
                 .map(name -> "the expected loss '" + name
-                        + "' is no path, no type of alarm, no compliance rule and not 'login'");
+                        + "' is no path, no type of alarm, no compliance rule, and neither 'login' nor 'write'");
     }
 
     private static FailureException refusal(String reason) {

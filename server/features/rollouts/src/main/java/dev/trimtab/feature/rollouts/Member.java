@@ -32,6 +32,16 @@ record Member(
         return health.equals("unknown");
     }
 
+    /** Whether its backend has taken the last transaction, and shows something else. Waiting does not mend that. */
+    boolean differs() {
+        return reason.startsWith(Evidence.DIFFERS);
+    }
+
+    /** Whether an undo has left a value that somebody has set at its device. */
+    boolean keepsOwnValue() {
+        return isReady && reason.contains("the device keeps its own value");
+    }
+
     /** Why it cannot be updated now; empty if it can. */
     Optional<Rollout.Skip> skip() {
         if (hold != null) {

@@ -77,9 +77,8 @@ abstract class OnTargets implements Subject {
                 long latest = poll.evidence().latest(target);
                 boolean hasChange = updated.contains(name)
                         && (lastForward == 0
-                                || (latest > 0
-                                        && latest <= lastForward
-                                        && !poll.rollout().undone().contains(latest)));
+                                ? !poll.evidence().wasTakenBack(target)
+                                : latest > 0 && latest <= lastForward && !poll.rollout().undone().contains(latest));
                 Evidence.Report report = poll.evidence().of(target);
                 if (hasChange && poll.evidence().wasCancelled(target)) {
                     report = new Evidence.Report("failed", "its change was not confirmed, and is undone", false);
@@ -146,8 +145,15 @@ abstract class OnTargets implements Subject {
 
     @Override
     public List<Member> silent(List<Member> some) {
-        Set<TargetId> silent = ask(some, target -> !poll.backends().answers(target));
+        // Nothing follows the comparison of a single wave, so its login is the newest answer.
+        Set<String> answered = verifier().filter(_ -> isOneWave()).map(Verifier::loggedIn).orElse(Set.of());
+        Set<TargetId> silent = ask(some, target -> !answered.contains(target.value()) && !poll.backends().answers(target));
         return some.stream().filter(member -> silent.contains(target(member))).toList();
+    }
+
+    @Override
+    public List<String> unread() {
+        return names(members().stream().filter(member -> poll.evidence().isUnread(target(member))).toList());
     }
 
     /** The targets of some members for which a question to their backends is true. */
@@ -325,11 +331,12 @@ abstract class OnTargets implements Subject {
                 Objects.requireNonNull(poll.order().author()).principal());
     }
 
+    /** A finished rollout takes back only what a member has got when it caught up. The others keep the change. */
     private ObjectNode noteUndone(long transaction, ObjectNode answer) {
         Rollout rollout = poll.rollout();
         answer.put(
                 "lastForward",
-                rollout.lastForward() > 0 || rollout.made().isEmpty()
+                rollout.lastForward() > 0 || rollout.made().isEmpty() || rollout.isFinished()
                         ? rollout.lastForward()
                         : rollout.made().getLast());
         answer.withArray("undone")

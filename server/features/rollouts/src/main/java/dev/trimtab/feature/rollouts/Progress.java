@@ -188,6 +188,11 @@ public final class Progress {
                 .reduce((first, second) -> first + "; " + second);
     }
 
+    /** Whether a member has not confirmed what the rollout has sent. */
+    boolean hasUnreachedMembers() {
+        return rollout().map(Rollout::note).filter(note -> note.contains(RolloutSteps.NOT_REACHED)).isPresent();
+    }
+
     /** The workflow of bundles keeps no {@link #WENT_BACK}, so its last step tells whether somebody has skipped the wait. */
     private boolean hasGoneBack() {
         State state = instance.state();

@@ -7,6 +7,7 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.feature.rollouts.health.HealthGate;
 import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -95,10 +96,10 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
     /** Makes the alarm for a difference. Its readers may not all know the compliance rules. */
     private static Finding finding(Verification result, Verification.Difference broken) {
         String what = switch (broken.kind()) {
-            case LOGIN -> "A new login still fails";
+            case LOGIN -> broken.check().equals(HealthGate.WRITE) ? "The right to write is still denied" : "A new login still fails";
             case FAULTS ->
                 broken.source().isEmpty() ? broken.title() + " is still raised" : "A compliance rule is still violated";
-            case ENTRIES, ROAMING, ALARM_LIST ->
+            case ENTRIES, ROAMING, PREFIXES, ALARM_LIST ->
                 broken.path() + " was " + broken.before() + ", and is " + broken.afterUndo();
         };
         return new Finding(

@@ -31,6 +31,7 @@ import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.workflows.ReasonDto;
+import dev.trimtab.feature.rollouts.health.Inquiries.Occasion;
 import dev.trimtab.workflow.runtime.Instance;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
         return start(call, () -> {
                     TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
                     Order order = order(call, tried, false);
-                    warnings.addAll(checks.plan(call.principal(), order).warnings());
+                    warnings.addAll(checks.plan(call.principal(), order, tried, Occasion.BASELINE).warnings());
                     if (tried.needsImport()) {
                         order = order(call, TransactionWrites.triedAfterImport(call, api.changes()), false);
                     }
@@ -88,7 +89,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
         }
         Order order = order(call, tried, false);
         List<Rollout.Wave> waves = rollouts.plan(call.principal(), order);
-        HealthChecks.Plan health = checks.plan(call.principal(), order);
+        HealthChecks.Plan health = checks.plan(call.principal(), order, tried, Occasion.DRY_RUN);
         return new RolloutPreviewDto(planned(waves), warnings(call, order, health))
                 .withWatched(nullIfEmpty(health.watched()))
                 .withUnwatched(nullIfEmpty(health.unwatched()));
@@ -107,12 +108,12 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
 
     @Override
     public ApiChangeDto plan(Call<?> call, TransactionWrites.Tried tried, ApiChangeDto answer) {
-        return changesNothing(tried) ? answer : withPlan(call, order(call, tried, true), answer);
+        return changesNothing(tried) ? answer : withPlan(call, order(call, tried, true), tried, Occasion.DRY_RUN, answer);
     }
 
-    private ApiChangeDto withPlan(Call<?> call, Order order, ApiChangeDto answer) {
+    private ApiChangeDto withPlan(Call<?> call, Order order, TransactionWrites.Tried tried, Occasion occasion, ApiChangeDto answer) {
         var _ = rollouts.plan(call.principal(), order);
-        HealthChecks.Plan health = checks.plan(call.principal(), order);
+        HealthChecks.Plan health = checks.plan(call.principal(), order, tried, occasion);
         return answer.withWatched(health.watched())
                 .withUnwatched(nullIfEmpty(health.unwatched()))
                 .withWarnings(nullIfEmpty(
@@ -130,7 +131,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                 return Optional.empty();
             }
             Order order = order(call, tried, true);
-            answer = withPlan(call, order, answer.withWarnings(tried.request().warnings()));
+            answer = withPlan(call, order, tried, Occasion.BASELINE, answer.withWarnings(tried.request().warnings()));
             ordering = tried.needsImport() ? ordering : () -> order;
         }
         return Optional.of(answer.withRollout(start(call, ordering).id()));
@@ -273,7 +274,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
 
     private static RolloutUndoDto dto(Progress undo) {
         Instance instance = undo.instance();
-        return new RolloutUndoDto(instance.id(), word(undo.status()), instance.by(), instance.started());
+        return new RolloutUndoDto(instance.id(), word(undo.status()), instance.by(), instance.started())
+.withPartial(undo.hasUnreachedMembers() ? true : null);
     }
 
     private static RolloutWaveDto wave(Progress.Wave wave) {

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Comparators;
-import dev.trimtab.feature.rollouts.health.Snapshot;
-import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Signature;
@@ -36,8 +34,9 @@ import java.util.stream.Stream;
 public final class RolloutSteps {
     /** A comparison that is older is repeated before a member gets the change. */
     private static final Duration COMPARISON_AGE = Duration.ofSeconds(30);
-    /** The health check reads all that it watches, and may log in. */
-    private static final Duration HEALTH_POLL = Duration.ofSeconds(2);
+
+    static final String NOT_REACHED = "not reached";
+    private static final String BASELINE = "a target of the wave to report something that works";
 
     private final Invocation call;
     private final Rollout rollout;
@@ -128,7 +127,7 @@ public final class RolloutSteps {
         if (!hasBaseline(started)) {
             return isLate(call.since())
                     ? new Done(answer.put("problem", "nothing can be watched at the targets of wave " + wave), "")
-                    : new StepFunction.Wait(answer, "a target of the wave to report something that works", HEALTH_POLL);
+                    : new StepFunction.Wait(answer, BASELINE, Verifier.POLL);
         }
         List<String> names = names(started.stream());
         answer(answer, Rollout.Stage.DEPLOYING, skipped).put("wave", wave);
@@ -152,7 +151,7 @@ public final class RolloutSteps {
                 || subject.verifier()
                         .map(one -> one.noteBaseline(
                                 started,
-                                Comparators.max(call.since(), call.now().minus(HEALTH_POLL.multipliedBy(2)))))
+                                Comparators.max(call.since(), call.now().minus(Verifier.POLL.multipliedBy(2)))))
                         .orElse(true);
     }
 
@@ -241,13 +240,14 @@ public final class RolloutSteps {
                 : await(next, HealthCheck.names(stale) + " to be observed after the soak time");
     }
 
-    /** The result if something does not work as before the wave. What reports nothing has the time that members have. */
+    /** The result if something does not work as before the wave. */
     private Optional<Result> compared(HealthCheck check, ObjectNode next, Instant soakEnd) {
+        Duration waited = Duration.between(soakEnd, call.now());
         Verifier.Finding finding =
-                subject.verifier().map(one -> one.compare(isLate(soakEnd))).orElse(Verifier.Finding.WORKS);
+                subject.verifier().map(one -> one.compare(waited)).orElse(Verifier.Finding.WORKS);
         return switch (finding) {
             case WORKS -> Optional.empty();
-            case OPEN -> Optional.of(new StepFunction.Wait(next, finding.text, HEALTH_POLL));
+            case OPEN -> Optional.of(new StepFunction.Wait(next, finding.text, Verifier.pause(waited)));
             case LOST, UNKNOWN -> Optional.of(new Done(check.answer().put("problem", finding.text), ""));
         };
     }
@@ -374,12 +374,15 @@ public final class RolloutSteps {
                         name -> subject.member(name)
                                 .map(Member::hold)
                                 .map(reasons::get)
-                                .orElse("not reached"),
+                                .orElse(NOT_REACHED),
                         () -> new TreeMap<>(Comparator.<String>reverseOrder()),
                         Collectors.toList()));
-        List<String> notes = byReason.entrySet().stream()
-                .map(some -> some.getKey() + ": " + HealthCheck.names(some.getValue()))
-                .toList();
+        List<String> notes = new ArrayList<>();
+        byReason.forEach((reason, some) -> notes.add(reason + ": " + HealthCheck.names(some)));
+        List<String> unread = subject.unread();
+        if (!unread.isEmpty()) {
+            notes.add(unread.size() + " not confirmed by a read: " + HealthCheck.names(unread));
+        }
         answer.put("note", notes.isEmpty() ? null : String.join("; ", notes));
         return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
@@ -387,10 +390,16 @@ public final class RolloutSteps {
     /** Waits until a skipped member can be updated. */
     private Result catchUp() {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        if (CatchUpCheck.stage(call).equals(CatchUpCheck.UNDOING)) {
+            return new Done(answer, "the next step waits for the undo");
+        }
         if (call.isDryRun() || call.isLate() || subject.isSuperseded()) {
             return new Done(
                     answer(answer, Rollout.Stage.DONE, rollout.skipped()),
                     "the skipped " + subject.noun() + " stay as they are");
+        }
+        if (rollout.downgrade() && rollout.skipped().isEmpty()) {
+            return subject.finish("Rollout finished: " + subject.title(), catchingUp(answer, Map.of()));
         }
         Optional<String> closed = subject.hold().map(RolloutSteps::endOf).or(this::closedWindow);
         if (closed.isEmpty()) {
@@ -399,10 +408,11 @@ public final class RolloutSteps {
         }
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
+        boolean isVerified = subject.verifier().isPresent();
         for (Member member : subject.members(rollout.skipped().keySet())
                 .filter(one -> !one.hasChange())
                 .toList()) {
-            if (closed.isEmpty() && member.skip().isEmpty()) {
+            if (closed.isEmpty() && member.skip().isEmpty() && (started.isEmpty() || !isVerified)) {
                 started.add(member);
             } else {
                 skipped.put(member.name(), member.skip().orElse(Rollout.Skip.ABSENT));
@@ -420,26 +430,56 @@ public final class RolloutSteps {
                     answer.put(RolloutAlarms.PLANNED, closed.isPresent()),
                     closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));
         }
+        if (!hasBaseline(started)) {
+            return new StepFunction.Wait(answer, BASELINE, Verifier.POLL);
+        }
         List<String> names = names(started.stream());
         notReached(catchingUp(answer, skipped), unconfirmed(skipped.keySet()))
                 .set("joined", Rollout.JSON.valueToTree(names));
+        if (isVerified && !started.isEmpty()) {
+            answer.put(CatchUpCheck.STAGE, CatchUpCheck.COMPARING);
+        }
+        if (rollout.downgrade()) { // these clusters need the permission, so one more transaction removes it
+            answer(answer, Rollout.Stage.CATCHING_UP, skipped);
+        }
         return subject.catchUp(started, "Catching up: " + subject.title() + on(names), answer);
     }
 
-    /** Waits for the answers of the members that have caught up. */
+    /** Waits for the answers of the members that have caught up, and for their health check. */
     private Result settle() {
         HealthCheck check = check(Set.copyOf(rollout.joined()));
-        boolean waits = check.isPending() && check.problem().isEmpty() && !call.isDryRun();
-        if (isConfirmationDue() || (!waits && subject.confirmBy().isPresent())) {
+        if (CatchUpCheck.stage(call).equals(CatchUpCheck.UNDOING)) {
+            ObjectNode answer = catchingUp(settled(check), rollout.skipped());
+            return catchUpCheck().flatMap(one -> one.awaitUndo(answer)).orElseGet(() -> new Done(answer, ""));
+        }
+        if (isConfirmationDue()) {
             return confirm(check.memo());
         }
-        if (!waits && !call.isDryRun()) {
-            subject.silent(ready(rollout.joined(), check)).forEach(check::lose);
+        if (call.isDryRun()) {
+            return new Done(settled(check), "");
         }
-        return waits
-                ? await(check.memo(), "the " + subject.noun() + " that catch up to be ready")
-                : new Done(
-                        notReached(check.answer(), unconfirmed(rollout.skipped().keySet())), "");
+        if (check.isPending() && check.problem().isEmpty()) {
+            return await(check.memo(), "the " + subject.noun() + " that catch up to be ready");
+        }
+        return catchUpCheck().flatMap(one -> one.compare(check)).orElseGet(() -> {
+            if (subject.confirmBy().isPresent()) {
+                return confirm(check.memo());
+            }
+            subject.silent(ready(rollout.joined(), check)).forEach(check::lose);
+            return new Done(settled(check), "");
+        });
+    }
+
+    private ObjectNode settled(HealthCheck check) {
+        return notReached(check.answer(), unconfirmed(rollout.skipped().keySet())).putNull(CatchUpCheck.STAGE);
+    }
+
+    private Optional<CatchUpCheck> catchUpCheck() {
+        return subject.verifier()
+                .filter(_ -> !CatchUpCheck.stage(call).isEmpty())
+                .flatMap(verifier -> subject.members(rollout.joined())
+                        .findFirst()
+                        .map(member -> new CatchUpCheck(call, rollout, subject, verifier, member)));
     }
 
     private Result goBack() throws ProblemException {
@@ -473,42 +513,29 @@ public final class RolloutSteps {
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
         List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
-        if ((!late.isEmpty() || !Set.copyOf(rollout.absent()).containsAll(away)) && !isLate(call.since())) {
+        boolean isOpen = updated.stream().anyMatch(member -> !member.isReady() && !member.isAbsent() && !member.differs());
+        if ((isOpen || !Set.copyOf(rollout.absent()).containsAll(away)) && !isLate(call.since())) {
             return await(
                     JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
         }
-        Verifier verifier = subject.verifier().orElse(null);
-        boolean isOver = verifier == null || !call.now().isBefore(call.since().plus(verifier.recoveryTime()));
-        Verification back = verifier == null ? null : verifier.afterUndo(isOver).orElse(null);
-        if (verifier != null && back != null) {
-            if (!isOver && !back.stillBroken().isEmpty()) {
-                boolean isLogin = back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN;
-                return new StepFunction.Wait(
-                        JsonNodeFactory.instance.objectNode(),
-                        "all that worked before to work again",
-                        HEALTH_POLL.multipliedBy(isLogin ? 5 : 1));
-            }
-            verifier.note(back);
-        }
-        List<String> keeping = names(updated.stream()
-                .filter(member -> !member.isAbsent()
-                        && member.mayRunChange()
-                        && (rollout.kind() != null || !member.hasChange())));
-        if (!keeping.isEmpty()) {
-            throw new ProblemException(Problem.standard(
-                    "communication",
-                    502,
-                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
+        requireUndone(updated);
+        Duration pause = subject.verifier()
+                .flatMap(one -> one.awaitRecovery(rollout.lastForward(), Duration.between(call.since(), call.now())))
+                .orElse(null);
+        if (pause != null) {
+            return new StepFunction.Wait(JsonNodeFactory.instance.objectNode(), Verifier.RECOVERY, pause);
         }
         requireReadyAgain(updated);
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
-        if (back != null && !back.stillBroken().isEmpty()) {
-            String note = answer.path("note").asText("");
-            answer.put(Verifications.NOT_RECOVERED, back.transaction())
-                    .put("note", (note.isEmpty() ? "" : note + "; ") + "not everything worked again after the undo");
+        List<String> edited = names(updated.stream().filter(Member::keepsOwnValue));
+        if (!edited.isEmpty()) {
+            addNote(answer, "left with values that somebody has set at the device: " + HealthCheck.names(edited));
+        }
+        if (subject.verifier().filter(one -> one.hasNotRecovered(rollout.lastForward())).isPresent()) {
+            addNote(answer.put(Verifications.NOT_RECOVERED, rollout.lastForward()), "not everything worked again after the undo");
         }
         if (rollout.kind() != null) {
             Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
@@ -522,6 +549,24 @@ public final class RolloutSteps {
                 late.isEmpty()
                         ? answer.path("note").asText("")
                         : "not ready after going back: " + HealthCheck.names(late));
+    }
+
+    private static void addNote(ObjectNode answer, String more) {
+        String note = answer.path("note").asText("");
+        answer.put("note", note.isEmpty() ? more : note + "; " + more);
+    }
+
+    private void requireUndone(List<Member> updated) throws ProblemException {
+        List<String> keeping = names(updated.stream()
+                .filter(member -> !member.isAbsent()
+                        && member.mayRunChange()
+                        && (rollout.kind() != null || !member.hasChange())));
+        if (!keeping.isEmpty()) {
+            throw new ProblemException(Problem.standard(
+                    "communication",
+                    502,
+                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
+        }
     }
 
     /** A member that worked before the change has to work after the rollback. A target that keeps somebody's newer values has had none. */

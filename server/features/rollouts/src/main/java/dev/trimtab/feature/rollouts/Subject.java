@@ -55,6 +55,11 @@ interface Subject {
         return List.of();
     }
 
+    /** The members whose backends cannot show what they have got. */
+    default List<String> unread() {
+        return List.of();
+    }
+
     /** Returns when the last wave has to be confirmed; empty unless its rollback timer runs. */
     default Optional<Instant> confirmBy() {
         return Optional.empty();

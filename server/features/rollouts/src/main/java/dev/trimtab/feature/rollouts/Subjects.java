@@ -17,6 +17,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.feature.rollouts.health.HealthReader;
+import dev.trimtab.feature.rollouts.health.Inquiries;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -56,7 +57,7 @@ final class Subjects {
         supersessions = new Supersessions(kernel.store());
         warnings = new Warnings(kernel.reads(), backends);
         templates = features::templateVersions;
-        verifications = new Verifications(new HealthReader.Sources(kernel, backends, features, RolloutAlarms.NAMES));
+        verifications = new Verifications(new HealthReader.Sources(kernel, backends, new Inquiries(kernel, backends), features, RolloutAlarms.NAMES));
         lists = new MemberLists(kernel.store());
         orders = new SideRecords<>(kernel.store(), "order", Order.class);
         revisions = CacheBuilder.newBuilder()
@@ -118,7 +119,7 @@ final class Subjects {
                 rollout,
                 new Policy(policy).verifying(order.watchOrNone()).withWaves(),
                 verifications,
-                new Evidence(kernel, made, updated, order.isOfPlaces()),
+                new Evidence(kernel, made, rollout.undone(), updated, order.isOfPlaces()),
                 reader);
         return order.template() == null
                 ? new ConfigChange(poll)

@@ -2,19 +2,24 @@ package dev.trimtab.feature.rollouts;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
 import dev.trimtab.api.platform.Suspensions;
 import dev.trimtab.feature.rollouts.health.HealthReader;
+import dev.trimtab.feature.rollouts.health.Inquiries;
 import dev.trimtab.feature.rollouts.health.Snapshot;
 import dev.trimtab.feature.rollouts.health.Verification;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Instance;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Keeps the baseline of each running rollout, and the result of each verified transaction. Thread-safe. */
@@ -30,6 +35,12 @@ final class Verifications {
     private final HealthReader.Sources sources;
     private final Cache<String, Boolean> triedLogins =
             CacheBuilder.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
+    private final Cache<Scope, Snapshot> requested = CacheBuilder.newBuilder()
+            .maximumSize(BASELINES_CACHED)
+            .expireAfterWrite(Verifier.POLL.multipliedBy(2))
+            .build();
+
+    private record Scope(Map<String, Optional<Revision>> watched, Set<String> changed) {}
 
     Verifications(HealthReader.Sources sources) {
         this.sources = sources;
@@ -37,8 +48,27 @@ final class Verifications {
         results = new SideRecords<>(sources.kernel().store(), "verification", Verification.class);
     }
 
-    HealthReader reader(Duration settle) {
-        return new HealthReader(sources, settle);
+    HealthReader reader() {
+        return new HealthReader(sources);
+    }
+
+    Backends backends() {
+        return sources.backends();
+    }
+
+    /** Takes a baseline. The first wave gets the one that its request has just taken, if that is of the same targets and configurations. */
+    Snapshot baseline(Set<String> watched, Set<String> changed, boolean isOfRequest, Supplier<Snapshot> reading) {
+        var key = new Scope(
+                Maps.toMap(watched, name -> sources.kernel().targets().find(new TargetId(name)).map(view -> view.snapshot().revision())),
+                Set.copyOf(changed));
+        Snapshot taken = isOfRequest ? null : requested.asMap().remove(key);
+        if (taken == null) {
+            taken = reading.get();
+            if (isOfRequest) {
+                requested.put(key, taken);
+            }
+        }
+        return taken;
     }
 
     Optional<Suspensions> suspensions() {
@@ -53,11 +83,11 @@ final class Verifications {
         return results.find(Long.toString(transaction));
     }
 
-    /** Returns the verification of the last wave that has one. */
+    /** Returns the verification of the last wave that has one, with what only earlier waves have compared. */
     Optional<Verification> of(Rollout rollout) {
         return rollout.own().reversed().stream()
                 .flatMap(index -> find(index).stream())
-                .findFirst();
+                .reduce(Verification::following);
     }
 
     void put(Verification result) {
@@ -77,10 +107,10 @@ final class Verifications {
                 .filter(which)
                 .map(Verification.Difference::target)
                 .collect(Collectors.toSet());
-        Verification next = result.rechecked(reader(ChronoUnit.FOREVER.getDuration())
+        Verification next = result.rechecked(reader()
                 .state(targets.apply(one -> !one.target().equals(TargetId.SYSTEM.value())))
                 .logins(targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN
-                        && triedLogins.asMap().putIfAbsent(one.target(), true) == null))
+                        && triedLogins.asMap().putIfAbsent(one.target(), true) == null), Inquiries.Occasion.COMPARISON)
                 .snapshot());
         if (!next.equals(result)) {
             put(next);

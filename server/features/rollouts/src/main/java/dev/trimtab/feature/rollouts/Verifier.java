@@ -1,16 +1,16 @@
 package dev.trimtab.feature.rollouts;
 
-import com.google.common.base.Suppliers;
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.feature.rollouts.health.Changes;
 import dev.trimtab.feature.rollouts.health.Comparison;
 import dev.trimtab.feature.rollouts.health.HealthGate;
 import dev.trimtab.feature.rollouts.health.HealthReader;
+import dev.trimtab.feature.rollouts.health.Inquiries.Occasion;
 import dev.trimtab.feature.rollouts.health.Snapshot;
 import dev.trimtab.feature.rollouts.health.Verification;
 import dev.trimtab.feature.rollouts.health.Verification.Outcome;
@@ -23,11 +23,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The health check of a rollout's gate, for one poll: what worked before a wave has to work after it. Source: ADR 154. */
 record Verifier(OnTargets.Poll poll, HealthGate gate) {
+    /** A comparison reads all that it watches, and may log in. */
+    static final Duration POLL = Duration.ofSeconds(2);
+
+    static final String RECOVERY = "all that worked before to work again";
+
+    /** SR Linux takes 60 calls a minute, so the polls become rarer. */
+    private static final Duration POLL_MAX = Duration.ofSeconds(15);
+
+    /** A device that limits our calls has this much more time. */
+    private static final Duration THROTTLING_MAX = Duration.ofMinutes(5);
+
     /** What a comparison has found. The texts are in the instance, so they name nothing of a target. */
     enum Finding {
         WORKS(""),
@@ -47,35 +59,40 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         return poll.verifications();
     }
 
+    /** How long to wait before the next comparison. */
+    static Duration pause(Duration waited) {
+        return Comparators.min(Comparators.max(waited.dividedBy(2), POLL), POLL_MAX);
+    }
+
     /** What works now at the targets that some members stand for, and at the others that are watched. Blocks. */
-    Snapshot baseline(Collection<String> members) {
+    Snapshot baseline(Collection<String> members, Occasion occasion) {
         Order.Watch watch = poll.order().watchOrNone();
         Set<String> changed = Sets.union(Set.copyOf(members), watch.rendered());
         Set<String> all = new HashSet<>(Sets.union(changed, watch.others()));
-        all.addAll(poll.rollout().updated());
+        if (!poll.rollout().isFinished()) {
+            all.addAll(poll.rollout().updated());
+        }
         if (!gate.watch().isEmpty()) {
             poll.kernel().targets().matching(Selector.parse(gate.watch())).forEach(target -> all.add(target.value()));
         }
-        return store().reader(poll.policy().soakTime())
-                .state(all)
-                .logins(changed)
-                .snapshot()
-                .baseline();
+        Supplier<Snapshot> reading = () ->
+                store().reader().state(all).logins(changed, occasion).snapshot().baseline();
+        return occasion == Occasion.DRY_RUN ? reading.get() : store().baseline(all, changed, poll.instance().isEmpty(), reading);
     }
 
     /**
-     * Notes what works before a wave. Returns false if that is nothing.
+     * Notes what works before a wave. Returns false if that is nothing, or if a device has put off its answer.
      *
      * @param since a baseline that is newer is kept, since a wave that waits for a lock is polled often
      */
     boolean noteBaseline(List<Member> members, Instant since) {
         Snapshot baseline = stored().filter(known -> known.time().isAfter(since))
                 .orElseGet(() -> {
-                    Snapshot taken = baseline(OnTargets.names(members));
+                    Snapshot taken = baseline(OnTargets.names(members), Occasion.BASELINE);
                     store().baselines.put(poll.instance(), taken, false);
                     return taken;
                 });
-        return !baseline.isBlind();
+        return !baseline.isBlind() && !baseline.wasThrottled();
     }
 
     private Optional<Snapshot> stored() {
@@ -84,26 +101,41 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
 
     /** Whether the last wave has passed its comparison, which has logged in anew. */
     boolean hasPassed() {
-        return store().find(poll.rollout().transaction())
-                .filter(result -> result.outcome() == Outcome.PASSED)
-                .isPresent();
+        return passed().isPresent();
     }
 
-    /** Compares the last wave with its baseline, and stores the result unless it is {@link Finding#OPEN}. Blocks. */
-    Finding compare(boolean isLate) {
+    private Optional<Verification> passed() {
+        return store().find(poll.rollout().transaction()).filter(result -> result.outcome() == Outcome.PASSED);
+    }
+
+    /** The targets that have accepted a new login when the last wave passed. */
+    Set<String> loggedIn() {
+        return passed().stream()
+                .flatMap(result -> result.totals().stream())
+                .filter(total -> total.check().equals(HealthGate.LOGIN) && total.after() > 0)
+                .map(Verification.Total::target)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Compares the last wave with its baseline, and stores the result unless it is {@link Finding#OPEN}. Blocks.
+     *
+     * @param waited since the wave has settled. What is unknown has the time that members have
+     */
+    Finding compare(Duration waited) {
         long transaction = poll.rollout().transaction();
         Snapshot baseline = stored().orElse(null);
         if (transaction == 0 || baseline == null || hasPassed()) { // a policy may have got the check during the wave
             return Finding.WORKS;
         }
-        HealthReader reader = state(baseline);
-        Function<String, List<Edit>> edits = editsOf(List.of(transaction));
-        var unasked =
-                new Comparison(baseline, reader.connections(baseline.logins()).snapshot(), gate, edits);
-        if (!isLate && !unasked.has(Verdict.LOST) && unasked.has(Verdict.UNKNOWN)) {
+        Changes changes = changes(List.of(transaction), UnaryOperator.identity());
+        HealthReader reader = store().reader().stateSince(baseline, changes, true);
+        Snapshot state = reader.connections(baseline.logins()).snapshot();
+        var unasked = new Comparison(baseline, state, gate, changes);
+        if (!isLate(waited, poll.policy().readyTimeout(), state) && !unasked.has(Verdict.LOST) && unasked.has(Verdict.UNKNOWN)) {
             return Finding.OPEN;
         }
-        var whole = new Comparison(baseline, reader.logins(baseline.logins()).snapshot(), gate, edits);
+        var whole = new Comparison(baseline, reader.logins(baseline.logins(), Occasion.COMPARISON).snapshot(), gate, changes);
         Finding finding =
                 whole.has(Verdict.LOST) ? Finding.LOST : whole.has(Verdict.UNKNOWN) ? Finding.UNKNOWN : Finding.WORKS;
         store().put(Verification.of(
@@ -111,23 +143,15 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         return finding;
     }
 
-    private HealthReader state(Snapshot baseline) {
-        Set<String> watched = new HashSet<>(baseline.targets().keySet());
-        baseline.gaps().forEach(gap -> watched.add(gap.target()));
-        watched.remove(TargetId.SYSTEM.value());
-        return store().reader(poll.policy().soakTime()).state(watched);
+    private static boolean isLate(Duration waited, Duration limit, Snapshot state) {
+        return waited.compareTo(state.wasThrottled() ? limit.plus(THROTTLING_MAX) : limit) >= 0;
     }
 
-    /** The edits of some transactions by target. The log is read only if something has stopped working. */
-    private Function<String, List<Edit>> editsOf(List<Long> transactions) {
-        Supplier<ListMultimap<String, Edit>> all = Suppliers.memoize(() -> {
-            ListMultimap<String, Edit> edits = ArrayListMultimap.create();
-            transactions.forEach(index -> History.find(index, poll.kernel().store())
-                    .targets()
-                    .forEach((target, change) -> edits.putAll(target.value(), change.edits())));
-            return edits;
-        });
-        return target -> all.get().get(target);
+    private Changes changes(List<Long> transactions, UnaryOperator<List<Edit>> direction) {
+        return Changes.of(
+                transactions.stream().map(index -> History.find(index, poll.kernel().store()).targets()).toList(),
+                poll.backends(),
+                direction);
     }
 
     /** Notes how it stands before the undo of a wave that was never compared. No login delays that undo. */
@@ -136,42 +160,57 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                         && transaction == poll.rollout().transaction()
                         && poll.rollout().lastForward() == 0
                         && store().find(transaction).isEmpty())
-                .ifPresent(baseline -> store().put(Verification.of(
-                        transaction,
-                        poll.instance(),
-                        Outcome.FAILED,
-                        new Comparison(
-                                baseline,
-                                state(baseline).connections(baseline.logins()).snapshot(),
-                                gate,
-                                editsOf(List.of(transaction))))));
+                .ifPresent(baseline -> {
+                    Changes changes = changes(List.of(transaction), UnaryOperator.identity());
+                    Snapshot state = store().reader()
+                            .stateSince(baseline, changes, true)
+                            .connections(baseline.logins())
+                            .snapshot();
+                    store().put(Verification.of(
+                            transaction, poll.instance(), Outcome.FAILED, new Comparison(baseline, state, gate, changes)));
+                });
     }
 
-    /** The result of the last wave with how it stands after the undo, which is not stored yet. Empty if no wave was committed. Blocks. */
-    Optional<Verification> afterUndo(boolean isLate) {
+    /**
+     * Compares after the undo of the last wave, and stores the result once all works again or the time is over. Blocks.
+     *
+     * @return how long to wait before asking again; empty when it is decided, or if no wave was committed
+     */
+    Optional<Duration> awaitRecovery(long transaction, Duration waited) {
+        Snapshot baseline = stored().orElse(null);
+        Verification result = store().find(transaction).orElse(null);
+        if (baseline == null || result == null) {
+            return Optional.empty();
+        }
         var strict = new HealthGate(gate.settle(), gate.watch(), List.of(), gate.maxLoss());
         // The baseline has what the earlier waves have added or switched on, and their undo takes that away.
-        Function<String, List<Edit>> undone = editsOf(poll.rollout().made().stream()
+        Changes undone = changes(
+                poll.rollout().made().stream()
                         .filter(index -> index < poll.rollout().lastForward())
-                        .toList())
-                .andThen(TreeEdits::reverse);
-        return stored().flatMap(baseline -> store().find(poll.rollout().lastForward())
-                .map(result -> {
-                    HealthReader reader = state(baseline).connections(baseline.logins());
-                    Verification unasked = result.undone(new Comparison(baseline, reader.snapshot(), strict, undone));
-                    return !isLate && unasked.outcome() == Outcome.NOT_RECOVERED
-                            ? unasked
-                            : result.undone(new Comparison(
-                                    baseline, reader.logins(baseline.logins()).snapshot(), strict, undone));
-                }));
+                        .toList(),
+                TreeEdits::reverse);
+        HealthReader reader = store().reader().stateSince(baseline, undone, false).connections(baseline.logins());
+        boolean isLate = isLate(waited, recoveryTime(), reader.snapshot());
+        Verification back = result.undone(new Comparison(baseline, reader.snapshot(), strict, undone));
+        if (isLate || back.outcome() == Outcome.RECOVERED) {
+            reader.logins(baseline.logins(), Occasion.COMPARISON);
+            back = result.undone(new Comparison(baseline, reader.snapshot(), strict, undone));
+        }
+        if (isLate || back.outcome() == Outcome.RECOVERED) {
+            store().put(back);
+            return Optional.empty();
+        }
+        // A device may lock an account after failed logins.
+        return Optional.of(back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN ? POLL.multipliedBy(5) : pause(waited));
     }
 
-    void note(Verification result) {
-        store().put(result);
+    /** Whether something has stayed broken after the undo of a transaction. */
+    boolean hasNotRecovered(long transaction) {
+        return store().find(transaction).filter(result -> result.outcome() == Outcome.NOT_RECOVERED).isPresent();
     }
 
     /** How long things have to work again after the undo. A device that was cut off returns only when its own timer ends. */
-    Duration recoveryTime() {
+    private Duration recoveryTime() {
         Policy policy = poll.policy();
         boolean isCutOff = stored().stream()
                 .flatMap(baseline -> baseline.logins().stream())

@@ -51,6 +51,11 @@ final class VersionChange {
         update(Path.of(Deployment.named("deployment", deployment)), version, downgrade);
     }
 
+    /** Removes the deployment's permission for a downgrade, which only clusters that catch up need. */
+    void endDowngrade() {
+        delete(Path.of(Deployment.named("deployment", deployment)).child("downgrade-to"));
+    }
+
     Path own(String cluster) {
         return Path.of(Deployment.named("cluster", cluster)).child(Deployment.named("deployment", deployment));
     }

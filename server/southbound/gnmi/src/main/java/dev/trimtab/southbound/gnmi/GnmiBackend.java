@@ -39,6 +39,7 @@ import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.ReportListener;
 import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.state.Observation;
+import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -148,15 +149,29 @@ final class GnmiBackend implements Backend {
         return peer.fingerprint();
     }
 
+    /** The probe is the empty Set that tells a device the term. A device whose profile spares it that Set gets no probe. */
     @Override
-    public boolean logIn() throws BackendUnavailableException {
+    public Backend.Access logIn(long term) throws BackendUnavailableException {
         Capabilities known = capabilities;
         boolean isRefusedAnyway = known != null && known.refusal() != null;
-        connection.logIn(timeout, status -> switch (status.getCode()) {
-            case UNAUTHENTICATED, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
-            default -> isRefusedAnyway || isThrottling(status);
-        });
-        return true;
+        return connection.logIn(
+                timeout,
+                status -> switch (status.getCode()) {
+                    case UNAUTHENTICATED, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
+                    default -> isRefusedAnyway || isThrottling(status);
+                },
+                channel -> term > 0 && values.paths().profile().checksTerm() ? probe(channel, term) : Backend.Access.LOGIN);
+    }
+
+    private Backend.Access probe(Channel channel, long term) {
+        try {
+            var _ = gNMIGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(timeout)
+                    .set(request(new BackendChange(term, List.of(), List.of(), List.of()), takesTerm()));
+            return Backend.Access.WRITE;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.PERMISSION_DENIED ? Backend.Access.WRITE_DENIED : Backend.Access.LOGIN;
+        }
     }
 
     @Override

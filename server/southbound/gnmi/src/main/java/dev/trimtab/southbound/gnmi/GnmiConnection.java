@@ -16,6 +16,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +103,13 @@ final class GnmiConnection implements AutoCloseable {
         }
     }
 
-    /** Asks for the capabilities over a channel of its own. The device has accepted the login if it answers with a status that {@code isAnswer}. */
-    void logIn(Duration timeout, Predicate<Status> isAnswer) throws BackendUnavailableException {
+    /**
+     * Asks for the capabilities over a channel of its own, and then makes one more call there.
+     *
+     * @param isAnswer whether a status means that the device has accepted the login
+     */
+    <T> T logIn(Duration timeout, Predicate<Status> isAnswer, Function<Channel, T> next)
+            throws BackendUnavailableException {
         String place = presentAddress();
         ManagedChannel opened;
         try {
@@ -115,10 +121,12 @@ final class GnmiConnection implements AutoCloseable {
             var _ = gNMIGrpc.newBlockingStub(opened)
                     .withDeadlineAfter(timeout)
                     .capabilities(CapabilityRequest.getDefaultInstance());
+            return next.apply(opened);
         } catch (StatusRuntimeException e) {
             if (!isAnswer.test(e.getStatus())) {
                 throw new BackendUnavailableException(dialer.explain(place, e.getStatus()));
             }
+            return next.apply(opened);
         } finally {
             opened.shutdownNow();
         }

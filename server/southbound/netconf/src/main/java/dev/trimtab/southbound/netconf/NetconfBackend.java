@@ -62,13 +62,14 @@ final class NetconfBackend implements Backend {
         return connection.require().session().identity();
     }
 
+    /** There is no probe. Access rules are about data (RFC 8341), so an empty edit proves nothing, and some devices lock for it. */
     @Override
-    public boolean logIn() throws BackendUnavailableException {
+    public Backend.Access logIn(long term) throws BackendUnavailableException {
         if (connection.callsHome()) {
-            return false;
+            return Backend.Access.NOT_TRIED;
         }
         try (NetconfSession _ = connection.another()) {
-            return true;
+            return Backend.Access.LOGIN;
         } catch (IOException e) {
             throw new BackendUnavailableException(String.valueOf(e.getMessage()));
         }

@@ -2,12 +2,13 @@ package dev.trimtab.feature.rollouts.health;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.Streams;
+import com.google.common.math.IntMath;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
@@ -15,7 +16,6 @@ import dev.trimtab.feature.rollouts.health.Verification.Difference;
 import dev.trimtab.feature.rollouts.health.Verification.Total;
 import dev.trimtab.feature.rollouts.health.Verification.Verdict;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,34 +27,34 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What has stopped working since a baseline, and whether that counts. It reads nothing by itself. */
 public final class Comparison {
-    static final String NO_DATA = "no data";
     static final String NO_FAULT = "none";
 
-    /** An entry that comes and goes has left if the others of its list are still reported. */
-    private static final Item GONE = new Item("gone", Tone.NEUTRAL);
+    /** An entry that has left its list. */
+    static final Item GONE = new Item("gone", Tone.NEUTRAL);
 
     private final Snapshot before;
     private final Snapshot now;
     private final HealthGate gate;
     private final List<Path> expected;
-    private final Function<String, List<Edit>> edits;
+    private final Changes changes;
     private final List<Difference> differences = new ArrayList<>();
     private final List<Total> totals = new ArrayList<>();
 
-    /** Compares two snapshots; {@code edits} gives what was done to a target on purpose in between. */
-    public Comparison(Snapshot before, Snapshot now, HealthGate gate, Function<String, List<Edit>> edits) {
+    /** Compares two snapshots; the {@code changes} were made on purpose in between. */
+    public Comparison(Snapshot before, Snapshot now, HealthGate gate, Changes changes) {
         this.before = before;
         this.now = now;
         this.gate = gate;
         this.expected = gate.expectedPaths();
-        this.edits = edits;
+        this.changes = changes;
         before.targets()
                 .forEach((target, checks) -> checks.forEach((key, check) -> {
-                    if (check.kind() != Kind.FAULTS && !check.items().isEmpty()) {
+                    // Only an explicit denial takes the right to write.
+                    boolean isUnprobed = key.equals(HealthGate.WRITE) && now.items(target, key).isEmpty();
+                    if (check.kind() != Kind.FAULTS && !isUnprobed) {
                         compare(target, key, check);
                     }
                 }));
@@ -68,36 +68,57 @@ public final class Comparison {
     }
 
     private void compare(String target, String key, Check check) {
-        Map<String, Item> present = now.items(target, key);
+        Function<String, Item> present = present(target, key, check);
         List<Difference> own = new ArrayList<>();
-        Supplier<Set<Path>> reporting = Suppliers.memoize(
-                () -> present.keySet().stream().map(Comparison::listOf).collect(Collectors.toSet()));
-        check.items().forEach((path, was) -> {
-            Item item = present.get(path);
-            if (item == null && check.kind() == Kind.ROAMING && reporting.get().contains(listOf(path))) {
-                item = GONE;
+        int all = 0;
+        int working = 0;
+        for (Map.Entry<String, Item> entry : check.items().entrySet()) {
+            Item was = entry.getValue();
+            Item item = present.apply(entry.getKey());
+            all = IntMath.saturatedAdd(all, was.weight());
+            if (item.works() && (!item.flaps() || was.flaps())) {
+                working = IntMath.saturatedAdd(working, Math.min(was.weight(), item.weight()));
             }
-            if (item == null || item.tone() != Tone.GOOD) {
-                own.add(new Difference(
-                        target,
-                        key,
-                        check,
-                        path,
-                        was.state(),
-                        item == null ? NO_DATA : item.state(),
-                        verdict(target, check, Path.parse(path), item)));
+            boolean hasSuffered = !item.works() || item.flaps() || item.weight() < was.weight();
+            if (hasSuffered && !(check.kind() == Kind.PREFIXES && isSessionAtFault(target, entry.getKey()))) {
+                String state = item.state() + (item.flaps() ? ", and went down " + item.falls() + " times" : "");
+                own.add(new Difference(target, key, check, entry.getKey(), was.state() + (was.flaps() ? ", and flapping" : ""), state,
+                        verdict(target, check, Path.parse(entry.getKey()), was, item)));
             }
+        }
+        if (all > 0) {
+            totals.add(new Total(target, key, check.kind(), check.title(), check.source(), all, working, null));
+        }
+        differences.addAll(switch (check.kind()) {
+            case ROAMING -> own.isEmpty() ? own : tolerating(check, own);
+            case ENTRIES -> withCreated(target, key, check, own);
+            case PREFIXES, LOGIN, FAULTS, ALARM_LIST -> own;
         });
-        totals.add(new Total(
-                target,
-                key,
-                check.kind(),
-                check.title(),
-                check.source(),
-                check.items().size(),
-                check.items().size() - own.size(),
-                null));
-        differences.addAll(check.kind() == Kind.ROAMING && !own.isEmpty() ? tolerating(check, own) : own);
+    }
+
+    /** Gives the present health of a check's entries. One without state has left only if the reading shows that others would be there. */
+    private Function<String, Item> present(String target, String key, Check was) {
+        Check check = now.checks(target).get(key);
+        if (check == null) {
+            return _ -> Snapshot.NO_DATA;
+        }
+        Supplier<Set<Path>> reporting = Suppliers.memoize(() -> Maps.filterValues(check.items(), Item::hasEvidence).keySet().stream()
+                .map(Comparison::listOf)
+                .collect(Collectors.toSet()));
+        return entry -> {
+            Item item = check.items().get(entry);
+            if (item != null && !item.equals(Snapshot.NO_DATA)) {
+                return item;
+            }
+            boolean hasLeft = was.kind() == Kind.ROAMING
+                    ? reporting.get().contains(listOf(entry))
+                    : check.isComplete() && (item == null || reportsState(target));
+            return hasLeft ? GONE : Snapshot.NO_DATA;
+        };
+    }
+
+    private boolean reportsState(String target) {
+        return now.checks(target).values().stream().anyMatch(check -> check.from() != null);
     }
 
     /** The node that has the list of an entry. */
@@ -105,60 +126,88 @@ public final class Comparison {
         return Path.parse(entry).parent();
     }
 
-    private Verdict verdict(String target, Check check, Path path, @Nullable Item item) {
-        if (check.kind() != Kind.LOGIN
-                && edits.apply(target).stream()
-                        .anyMatch(edit ->
-                                edit instanceof Edit.Delete && edit.path().contains(path))) {
+    /** Prefixes that go with their session are judged with it. */
+    private boolean isSessionAtFault(String target, String prefixes) {
+        return before.checks(target).entrySet().stream()
+                .filter(check -> check.getValue().kind() == Kind.ENTRIES)
+                .anyMatch(check -> around(Path.parse(prefixes)).map(Path::toString).anyMatch(session -> {
+                    Item was = check.getValue().items().get(session);
+                    Item item = now.items(target, check.getKey()).getOrDefault(session, GONE);
+                    return was != null && (was.flaps() || !item.works());
+                }));
+    }
+
+    private Verdict verdict(String target, Check check, Path path, Item was, Item item) {
+        if (check.kind() != Kind.LOGIN && changes.deletes(target, path)) {
             return Verdict.DELETED;
         }
+        // A port that a device switches off as a side effect is a loss.
         if (Snapshot.SUSPENDED.equals(item)
-                || entriesAround(target, path, Tone.UNUSED::equals).anyMatch(entry -> isEdited(target, entry))) {
+                || entriesAround(target, path, Tone.UNUSED::equals).anyMatch(entry -> changes.touches(target, entry))) {
             return Verdict.SWITCHED_OFF;
         }
         if (isExpected(check, path)) {
             return Verdict.EXPECTED;
         }
-        return item == null || item.tone() == Tone.WAITING ? Verdict.UNKNOWN : Verdict.LOST;
+        if (was.flaps()) { // it may be down by chance, so it has to show that it still comes up
+            return item.flaps() && item.weight() >= was.weight() ? Verdict.TOLERATED : Verdict.UNKNOWN;
+        }
+        if (check.kind() == Kind.PREFIXES && item.works()) {
+            return Verdict.TOLERATED;
+        }
+        return item.tone() == Tone.WAITING && !item.flaps() ? Verdict.UNKNOWN : Verdict.LOST;
     }
 
     private boolean isExpected(Check check, Path path) {
-        return gate.expected().contains(check.name()) || expected.stream().anyMatch(pattern -> covers(pattern, path));
+        return gate.expected().contains(check.name())
+                || (!path.isRoot() && expected.stream().anyMatch(pattern -> Changes.covers(pattern, path)));
     }
 
-    /** A name matches with its module or without. A key that the pattern leaves out, or has as a wildcard, matches any value. */
-    static boolean covers(Path pattern, Path path) {
-        return !path.isRoot()
-                && pattern.elements().size() <= path.elements().size()
-                && Streams.zip(pattern.elements().stream(), path.elements().stream(), Comparison::matches)
-                        .allMatch(Boolean::booleanValue);
+    /** Adds the entries that the change has created. Those that it has deleted count as lost if none of the new ones works. */
+    private List<Difference> withCreated(String target, String key, Check check, List<Difference> own) {
+        if (!changes.createsIn(target, Path.parse(check.source()))) {
+            return own;
+        }
+        Map<String, Item> created = ImmutableMap.copyOf(
+                Maps.filterKeys(now.items(target, key), entry -> changes.creates(target, Path.parse(entry))));
+        List<Difference> all = new ArrayList<>();
+        for (Difference one : own) {
+            Path path = Path.parse(one.path());
+            boolean isReplacedInVain = one.verdict() == Verdict.DELETED
+                    && (!created.isEmpty() || changes.createsPlaceBeside(target, path) || !now.checks(target).containsKey(key))
+                    && created.values().stream().noneMatch(Item::works);
+            all.add(isReplacedInVain ? one.replaced(ofReplaced(target, key, check, path, created)) : one);
+        }
+        created.forEach((entry, item) -> {
+            if (!check.items().containsKey(entry)) {
+                all.add(new Difference(target, key, check, entry, NO_FAULT, item.state(), Verdict.CREATED));
+            }
+        });
+        return all;
     }
 
-    private static boolean matches(PathElement pattern, PathElement element) {
-        return withoutModule(pattern.name()).equals(withoutModule(element.name()))
-                && pattern.keys().entrySet().stream()
-                        .allMatch(key -> key.getValue().equals(PathElement.ANY)
-                                || key.getValue().equals(element.keys().get(key.getKey())));
+    private Verdict ofReplaced(String target, String key, Check check, Path deleted, Map<String, Item> created) {
+        if (isExpected(check, deleted) || created.keySet().stream().anyMatch(one -> isExpected(check, Path.parse(one)))) {
+            return Verdict.EXPECTED;
+        }
+        return !now.checks(target).containsKey(key) || created.values().stream().anyMatch(item -> item.tone() == Tone.WAITING)
+                ? Verdict.UNKNOWN
+                : Verdict.LOST;
     }
 
-    private static String withoutModule(String name) {
-        return name.substring(name.indexOf(':') + 1);
-    }
-
-    /** A port that a device switches off as a side effect is a loss. */
-    private boolean isEdited(String target, Path entry) {
-        return edits.apply(target).stream()
-                .anyMatch(edit -> entry.contains(edit.path()) || edit.path().contains(entry));
+    /** A node, and all nodes that it is in. */
+    private static Stream<Path> around(Path node) {
+        return Stream.iterate(node, at -> !at.isRoot(), Path::parent);
     }
 
     /** The entries that have some tone now, and that a node is in, or is. */
     private Stream<Path> entriesAround(String target, Path path, Predicate<Tone> tones) {
-        Collection<Check> checks = now.targets().getOrDefault(target, Map.of()).values();
-        return Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+        Collection<Check> checks = now.checks(target).values();
+        return around(path)
                 .filter(at -> checks.stream()
                         .filter(check -> check.kind() != Kind.FAULTS)
                         .flatMap(check -> Stream.ofNullable(check.items().get(at.toString())))
-                        .anyMatch(item -> tones.test(item.tone())));
+                        .anyMatch(item -> item.hasEvidence() && tones.test(item.tone())));
     }
 
     /** The share is that of one list, such as the phones of one site. */
@@ -208,6 +257,10 @@ public final class Comparison {
     /** Returns the differences, beginning with those that count as a loss. */
     List<Difference> differences() {
         return differences;
+    }
+
+    Changes changes() {
+        return changes;
     }
 
     List<Total> totals() {

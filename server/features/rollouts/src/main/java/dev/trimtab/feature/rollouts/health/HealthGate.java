@@ -17,6 +17,7 @@ import java.util.Map;
  */
 public record HealthGate(Duration settle, String watch, List<String> expected, int maxLoss) {
     public static final String LOGIN = "login";
+    public static final String WRITE = "write";
     private static final int SETTLE_SECONDS = 30;
     private static final int SETTLE_SECONDS_MAX = 3600;
     private static final int LOSS_PERCENT = 10;

@@ -1,9 +1,11 @@
 package dev.trimtab.feature.rollouts.health;
 
 import com.google.common.collect.Maps;
+import com.google.common.math.IntMath;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
+import dev.trimtab.contract.rollouts.VerifiedEntryDto;
 import dev.trimtab.contract.rollouts.VerifiedTotalDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -16,6 +18,8 @@ import dev.trimtab.feature.rollouts.health.Verification.Difference;
 import dev.trimtab.feature.rollouts.health.Verification.Total;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -31,6 +36,7 @@ import java.util.stream.Stream;
 /** Shows one reader what is watched and what was found, as far as they may read it. For one request. */
 public final class HealthReport {
     private static final int NAMES_MAX = 5;
+    private static final int PARTS_MAX = 10;
 
     private final Function<String, Optional<Visibility>> visibility;
 
@@ -53,7 +59,7 @@ public final class HealthReport {
         return switch (kind) {
             case LOGIN -> visibility.apply(target).isPresent();
             case FAULTS -> sees(target, path) && (source.isEmpty() || sees(TargetId.SYSTEM.value(), source));
-            case ENTRIES, ROAMING, ALARM_LIST -> sees(target, path);
+            case ENTRIES, ROAMING, PREFIXES, ALARM_LIST -> sees(target, path);
         };
     }
 
@@ -67,11 +73,7 @@ public final class HealthReport {
                         .forEach(check -> {
                             counts.merge(
                                     check.title(),
-                                    check.kind() != Kind.LOGIN && sees(target, check.source())
-                                            ? check.items().size()
-                                            : check.items().keySet().stream()
-                                                    .filter(path -> sees(target, check.kind(), "", path))
-                                                    .count(),
+                                    visible(target, check),
                                     Long::sum);
                             if (check.kind() == Kind.ROAMING) {
                                 roaming.add(check.title());
@@ -91,6 +93,14 @@ public final class HealthReport {
                 .toList();
     }
 
+    private long visible(String target, Snapshot.Check check) {
+        boolean seesAll = check.kind() != Kind.LOGIN && sees(target, check.source());
+        return check.items().entrySet().stream()
+                .filter(item -> seesAll || sees(target, check.kind(), "", item.getKey()))
+                .mapToLong(item -> item.getValue().weight())
+                .sum();
+    }
+
     /** Names each gap once, with its targets. */
     public List<String> unwatched(List<Gap> gaps) {
         return gaps.stream()
@@ -99,12 +109,40 @@ public final class HealthReport {
                         Gap::text, TreeMap::new, Collectors.mapping(Gap::target, Collectors.toList())))
                 .entrySet()
                 .stream()
-                .map(one -> "at " + one.getValue().stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-                        + (one.getValue().size() > NAMES_MAX
-                                ? " and " + (one.getValue().size() - NAMES_MAX) + " more"
-                                : "")
-                        + ": " + one.getKey())
+                .map(one -> "at " + names(one.getValue()) + ": " + one.getKey())
                 .toList();
+    }
+
+    private static String names(Collection<String> targets) {
+        return targets.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (targets.size() > NAMES_MAX ? " and " + (targets.size() - NAMES_MAX) + " more" : "");
+    }
+
+    /** Says what some changes would touch that nothing watches, as "nothing under /qos is watched". */
+    public List<String> blindSpots(Snapshot baseline, Changes changes) {
+        return blindSpots(BlindSpot.of(changes, baseline, baseline), changes.byTarget().size());
+    }
+
+    /** A sentence names its targets unless it is true of all that are changed. */
+    private List<String> blindSpots(List<BlindSpot> spots, int changed) {
+        Map<String, Set<String>> targets = new TreeMap<>();
+        spots.stream()
+                .filter(spot -> visibility.apply(spot.target()).isPresent())
+                .forEach(spot -> targets.computeIfAbsent(sentence(spot), _ -> new TreeSet<>()).add(spot.target()));
+        List<String> all = targets.entrySet().stream()
+                .map(one -> one.getKey() + (one.getValue().size() < changed ? " at " + names(one.getValue()) : ""))
+                .toList();
+        return all.size() <= PARTS_MAX
+                ? all
+                : Stream.concat(all.stream().limit(PARTS_MAX - 1), Stream.of((all.size() - PARTS_MAX + 1) + " more parts are not watched")).toList();
+    }
+
+    private String sentence(BlindSpot spot) {
+        if (spot.part().isEmpty()) {
+            return "the right to write is not watched";
+        }
+        boolean isVisible = visibility.apply(spot.target()).filter(one -> one.visible(Path.parse(spot.part()))).isPresent();
+        return isVisible ? "nothing under " + spot.part() + " is watched" : "a part that you may not read is not watched";
     }
 
     /** Warns of each expected place at which the reader sees nothing that works. It is probably misspelt. */
@@ -114,7 +152,7 @@ public final class HealthReport {
                         .noneMatch(target -> target.getValue().values().stream()
                                 .flatMap(check -> check.items().keySet().stream())
                                 .anyMatch(path ->
-                                        Comparison.covers(pattern, Path.parse(path)) && sees(target.getKey(), path))))
+                                        !path.equals(Snapshot.ROOT) && Changes.covers(pattern, Path.parse(path)) && sees(target.getKey(), path))))
                 .map(pattern -> "the expected loss " + pattern + " matches nothing that works now")
                 .toList();
     }
@@ -130,10 +168,18 @@ public final class HealthReport {
                         HealthReport::sum);
             }
         }
-        List<VerifiedDifferenceDto> differences = result.differences().stream()
-                .filter(one -> sees(one.target(), one.kind(), one.source(), one.path()))
-                .map(this::dto)
-                .toList();
+        List<VerifiedDifferenceDto> differences = new ArrayList<>();
+        List<VerifiedEntryDto> created = new ArrayList<>();
+        for (Difference one : result.differences()) {
+            if (!sees(one.target(), one.kind(), one.source(), one.path())) {
+                continue;
+            }
+            if (one.verdict() == Verification.Verdict.CREATED) {
+                created.add(new VerifiedEntryDto(one.target(), one.title(), one.path(), one.after()));
+            } else {
+                differences.add(dto(one));
+            }
+        }
         boolean seesAny = result.totals().stream()
                 .anyMatch(one -> one.kind() != Kind.ALARM_LIST
                         && visibility.apply(one.target()).isPresent());
@@ -146,13 +192,15 @@ public final class HealthReport {
                         List.copyOf(totals.values()),
                         differences,
                         result.isCut() || hidesLoss,
-                        unwatched(result.gaps())))
+                        unwatched(result.gaps()))
+                        .withCreated(Dtos.nullIfEmpty(created))
+                        .withBlindSpots(Dtos.nullIfEmpty(blindSpots(result.blindSpots(), result.changed()))))
                 .filter(_ -> seesAny);
     }
 
     private static VerifiedTotalDto sum(VerifiedTotalDto one, VerifiedTotalDto other) {
-        return new VerifiedTotalDto(one.what(), one.before() + other.before(), one.after() + other.after())
-                .withAfterUndo(one.afterUndo() == null ? null : one.afterUndoOr(0) + other.afterUndoOr(0));
+        return new VerifiedTotalDto(one.what(), IntMath.saturatedAdd(one.before(), other.before()), IntMath.saturatedAdd(one.after(), other.after()))
+                .withAfterUndo(one.afterUndo() == null ? null : IntMath.saturatedAdd(one.afterUndoOr(0), other.afterUndoOr(0)));
     }
 
     /** The reason of a failed login has the device's address, so it is only for those who read all of the target. */

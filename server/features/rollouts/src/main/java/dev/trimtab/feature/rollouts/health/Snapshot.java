@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What works at some targets, at one moment.
@@ -20,12 +21,23 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
 
     static final Item SUSPENDED = new Item("suspended", Tone.UNUSED);
 
+    /** The entry is configured, and the reading has no state of it. */
+    static final Item NO_DATA = new Item("no data", Tone.WAITING);
+
+    /** No rule of the hint fits the entry's state. */
+    static final Item UNCLEAR = new Item("not known", Tone.WAITING);
+
+    static final String THROTTLED = "its state, because the device limits our calls";
+
     /** What a check looks at. */
     public enum Kind {
         /** The entries of a list, each of which counts. */
         ENTRIES,
         /** Entries that come and go, of which a share counts. No rule of their hint has the tone {@code bad}. */
         ROAMING,
+        /** The number of accepted prefixes. Only a fall to none counts. */
+        PREFIXES,
+        /** A new login, or the probe of its right to write. */
         LOGIN,
         /** The places with an alarm of one type, or with a violation of one rule. */
         FAULTS,
@@ -38,12 +50,55 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
      *
      * @param name by which a user expects its loss; empty for a list
      * @param source the path of the list, or that of the compliance rule in {@code system}; otherwise empty
-     * @param items by their paths; one whose health is not known is missing
+     * @param items by their paths
+     * @param from where the items of a list come from; null if nothing is reported there
+     * @param isComplete whether an entry that it lacks has left the list. An adapter may just not know of one
      */
-    public record Check(Kind kind, String title, String name, String source, Map<String, Item> items) {}
+    public record Check(Kind kind, String title, String name, String source, Map<String, Item> items, @Nullable Reading from, boolean isComplete) {
+        Check(Kind kind, String title, String name, String source, Map<String, Item> items) {
+            this(kind, title, name, source, items, null, false);
+        }
+    }
 
-    /** The health of one thing; {@code state} says it in a word or two. */
-    public record Item(String state, Tone tone) {}
+    /** The ways to a target's present state. A list is compared only with a reading that came the same way. */
+    public enum Reading {
+        /** The answer to a request. */
+        ANSWER,
+        /** A refreshed report, or an on-change stream that is synchronised and unbroken. */
+        REPORT
+    }
+
+    /**
+     * The health of one thing.
+     *
+     * @param state says it in a word or two
+     * @param count of the prefixes or sessions that it stands for; null if it is one thing
+     * @param transitions the device's counters, by their leaves; null for none
+     * @param falls how often it has gone down: in a baseline shortly before, and otherwise since the baseline
+     */
+    public record Item(String state, Tone tone, @Nullable Integer count, @Nullable Map<String, Long> transitions, int falls) {
+        Item(String state, Tone tone) {
+            this(state, tone, null, null, 0);
+        }
+
+        boolean works() {
+            return tone == Tone.GOOD;
+        }
+
+        /** One fall is a reset, which many harmless changes cause. */
+        boolean flaps() {
+            return falls > 1;
+        }
+
+        int weight() {
+            return count == null ? 1 : count;
+        }
+
+        /** Whether a reading has told its health. */
+        boolean hasEvidence() {
+            return !equals(NO_DATA) && !equals(UNCLEAR);
+        }
+    }
 
     /** Something that cannot be compared. The text has no values, since each reader of the target sees it. */
     public record Gap(String target, String text) {}
@@ -65,12 +120,23 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
                         check.title,
                         check.name,
                         check.source,
-                        ImmutableMap.copyOf(Maps.filterValues(check.items, item -> item.tone == Tone.GOOD)));
+                        ImmutableMap.copyOf(Maps.filterValues(check.items, Item::works)),
+                        check.from,
+                        check.isComplete);
+    }
+
+    Map<String, Check> checks(String target) {
+        return targets.getOrDefault(target, Map.of());
+    }
+
+    /** Whether a device has put off a reading. */
+    public boolean wasThrottled() {
+        return gaps.stream().anyMatch(gap -> gap.text().equals(THROTTLED));
     }
 
     /** The items of a check; none if it was not made. */
     Map<String, Item> items(String target, String check) {
-        Check found = targets.getOrDefault(target, Map.of()).get(check);
+        Check found = checks(target).get(check);
         return found == null ? Map.of() : found.items;
     }
 

@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rollout the id of the rollout that has made the transaction
  * @param isCut whether there were more differences than are listed
+ * @param blindSpots what the transaction touches, and nothing watches
+ * @param changed how many targets with a backend it has changed
  */
 public record Verification(
         long transaction,
@@ -26,8 +31,15 @@ public record Verification(
         List<Total> totals,
         List<Difference> differences,
         boolean isCut,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        List<BlindSpot> blindSpots,
+        int changed) {
     private static final int DIFFERENCES_MAX = 500;
+    private static final int BLIND_SPOTS_MAX = 10_000;
+
+    public Verification { // a result of release 0.7.0 has none
+        blindSpots = Objects.requireNonNullElse(blindSpots, List.of());
+    }
 
     /** The last two outcomes are those after the undo. */
     public enum Outcome {
@@ -45,8 +57,10 @@ public record Verification(
         EXPECTED,
         SWITCHED_OFF,
         DELETED,
-        /** The loss is within the share that may come and go. */
-        TOLERATED;
+        /** The loss is within the share that may come and go, leaves some prefixes, or is flapping that was there before. */
+        TOLERATED,
+        /** The change has created the entry, which may stay down. */
+        CREATED;
 
         boolean counts() {
             return this == LOST || this == UNKNOWN;
@@ -87,6 +101,10 @@ public record Verification(
                     target, check, kind, title, source, path, before, after, other, afterUndo, isStillBroken);
         }
 
+        Difference replaced(Verdict other) {
+            return new Difference(target, check, kind, title, source, path, before, "replaced, and no new one works", other, null, false);
+        }
+
         private List<String> key() {
             return List.of(target, check, path);
         }
@@ -97,8 +115,13 @@ public record Verification(
 
         private Difference undone(Snapshot now, boolean isBroken) {
             Item item = in(now);
-            String state = item != null ? item.state() : kind == Kind.FAULTS ? Comparison.NO_FAULT : Comparison.NO_DATA;
+            String state = item != null ? item.state() : kind == Kind.FAULTS ? Comparison.NO_FAULT : hasLeft(now) ? Comparison.GONE.state() : Snapshot.NO_DATA.state();
             return new Difference(target, check, kind, title, source, path, before, after, verdict, state, isBroken);
+        }
+
+        private boolean hasLeft(Snapshot now) {
+            Check list = now.checks(target).get(check);
+            return list != null && list.isComplete();
         }
 
         /** Returns this difference for something that has stopped working only with the undo. */
@@ -126,7 +149,33 @@ public record Verification(
                 after.totals(),
                 all.stream().limit(DIFFERENCES_MAX).toList(),
                 all.size() > DIFFERENCES_MAX,
-                after.before().gaps());
+                after.before().gaps(),
+                BlindSpot.of(after.changes(), after.before(), after.now()).stream().limit(BLIND_SPOTS_MAX).toList(),
+                after.changes().byTarget().size());
+    }
+
+    /** Returns this verification with what only an earlier wave of its rollout has compared, such as the logins there. */
+    public Verification following(Verification earlier) {
+        if (outcome != Outcome.PASSED || earlier.outcome != Outcome.PASSED) {
+            return this;
+        }
+        List<Difference> all = union(differences, earlier.differences, Difference::key);
+        return new Verification(
+                transaction,
+                rollout,
+                outcome,
+                union(totals, earlier.totals, total -> List.of(total.target, total.check)),
+                all.stream().limit(DIFFERENCES_MAX).toList(),
+                isCut || earlier.isCut || all.size() > DIFFERENCES_MAX,
+                union(gaps, earlier.gaps, gap -> gap),
+                union(blindSpots, earlier.blindSpots, spot -> spot),
+                changed + earlier.changed);
+    }
+
+    private static <T> List<T> union(List<T> own, List<T> others, Function<T, Object> key) {
+        Map<Object, T> all = new LinkedHashMap<>();
+        Stream.concat(own.stream(), others.stream()).forEach(one -> all.putIfAbsent(key.apply(one), one));
+        return List.copyOf(all.values());
     }
 
     /** Returns this verification with the comparison after the undo. The undo of earlier waves brings back the faults that those had mended, so no new fault counts. */
@@ -183,6 +232,8 @@ public record Verification(
                         .limit(DIFFERENCES_MAX)
                         .toList(),
                 isCut || all.size() > DIFFERENCES_MAX,
-                gaps);
+                gaps,
+                blindSpots,
+                changed);
     }
 }

@@ -38,7 +38,7 @@ class ComparisonTest {
                         before.baseline(),
                         now,
                         new HealthGate(Duration.ZERO, "", List.of(expected), 10),
-                        _ -> List.of())
+                        Changes.NONE)
                 .differences().stream().map(Difference::verdict).toList();
     }
 

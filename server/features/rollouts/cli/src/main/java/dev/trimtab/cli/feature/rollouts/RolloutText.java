@@ -51,7 +51,10 @@ final class RolloutText {
         if (undo == null) {
             return rollout.status();
         }
-        return undo.status().equals("completed") ? "undone" : rollout.status() + ", undo " + undo.status();
+        if (!undo.status().equals("completed")) {
+            return rollout.status() + ", undo " + undo.status();
+        }
+        return undo.partialOr(false) ? "partly undone" : "undone";
     }
 
     static Lines waves(List<PlannedWaveDto> waves) {

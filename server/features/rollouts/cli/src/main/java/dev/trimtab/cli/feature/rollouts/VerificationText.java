@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What worked before a change, after it, and after its undo, as lines of text. */
+/** What worked before a change, after it, and after its undo, as lines of text. The last one is the verdict. */
 final class VerificationText {
     private static final int DIFFERENCES_MAX = 30;
     private static final Map<String, String> OUTCOMES = Map.of(
@@ -38,25 +38,29 @@ final class VerificationText {
                         what(one, result),
                         one.before(),
                         one.after())));
-        Lines lines = new Lines()
-                .add("")
-                .add(
-                        "the verification of transaction {}: {}",
-                        result.transaction(),
-                        OUTCOMES.getOrDefault(result.outcome(), result.outcome()));
-        Stream.of(totals, differences)
+        var created = new Table("created", "target", "state");
+        result.createdOrEmpty().stream().limit(DIFFERENCES_MAX).forEach(one -> created.row(one.path(), one.target(), one.state()));
+        var lines = new Lines();
+        Stream.of(totals, differences, created)
                 .filter(Table::hasRows)
                 .forEach(table -> lines.add("").addAll(table.lines()));
-        if (result.differences().size() > DIFFERENCES_MAX) {
-            lines.add(
-                    "and {} more; trimtab rollouts show {} -o json lists them",
-                    result.differences().size() - DIFFERENCES_MAX,
-                    result.rollout());
+        int more = Math.max(0, result.differences().size() - DIFFERENCES_MAX) + Math.max(0, result.createdOrEmpty().size() - DIFFERENCES_MAX);
+        if (more > 0) {
+            lines.add("and {} more; trimtab rollouts show {} -o json lists them", more, result.rollout());
         }
         if (result.unlisted()) {
             lines.add("more differences are not listed, or not for you to read");
         }
-        return lines.addAll(ChangeText.watched(List.of(), result.unwatched())).toList();
+        return lines.add("")
+                .addAll(ChangeText.watched(List.of(), result.unwatched()))
+                .add("the verification of transaction {}: {}", result.transaction(), outcome(result))
+                .toList();
+    }
+
+    private static String outcome(VerificationDto result) {
+        return result.outcome().equals("passed") && !result.blindSpotsOrEmpty().isEmpty()
+                ? "passed, but " + String.join(", and ", result.blindSpotsOrEmpty())
+                : OUTCOMES.getOrDefault(result.outcome(), result.outcome());
     }
 
     /** The path of an entry says what it is. An alarm or a rule also needs its name. */

@@ -1,0 +1,57 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.model.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Knows whether one backend's reported state is current, and keeps its latest transitions. It outlasts sessions. Thread-safe. */
+public final class StateStream {
+    private static final int TRANSITIONS_MAX = 500;
+
+    /** A state is a word. Counters and times have digits, and would push the states out. */
+    private static final Pattern WORD = Pattern.compile("\\D{1,100}");
+
+    private final Deque<Transition> transitions = new ArrayDeque<>();
+    private volatile @Nullable Reported synced;
+
+    /** One change of a leaf of state; {@code after} is empty if the leaf was deleted. */
+    public record Transition(Instant time, Path leaf, String before, String after) {}
+
+    void synced(Reported subscription) {
+        synced = subscription;
+    }
+
+    /** Whether a subscription has sent all state, and has not ended since. The target then shows its newest values. */
+    public boolean isCurrent() {
+        Reported subscription = synced;
+        if (subscription == null) {
+            return false;
+        }
+        subscription.flush();
+        return !subscription.hasEnded();
+    }
+
+    /** The values are JSON. */
+    synchronized void add(Instant time, Path leaf, String before, String after) {
+        if (!before.equals(after) && WORD.matcher(before).matches()) {
+            if (transitions.size() == TRANSITIONS_MAX) {
+                transitions.removeFirst();
+            }
+            transitions.add(new Transition(time, leaf, word(before), word(after)));
+        }
+    }
+
+    /** An identity is given without its module, as hints have it. */
+    private static String word(String json) {
+        return json.substring(json.indexOf(':') + 1).replace("\"", "");
+    }
+
+    /** Returns the oldest first. */
+    public synchronized List<Transition> transitions(Instant since) {
+        return transitions.stream().filter(one -> one.time().isAfter(since)).toList();
+    }
+}
