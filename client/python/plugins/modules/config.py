@@ -116,7 +116,7 @@ options:
         description: A selector of further targets to compare.
         type: str
       expect_loss:
-        description: What may stop working. Each is a path, an alarm's type, a compliance rule, or V(login).
+        description: What may stop working. Each is a path, an alarm's type, a compliance rule, V(login), or V(write).
         type: list
         elements: str
       max_loss:

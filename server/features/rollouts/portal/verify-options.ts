@@ -34,7 +34,7 @@ const TIMES = [
           #losses
           class="input"
           rows="2"
-          placeholder="A path, an alarm's type, a compliance rule, or login"
+          placeholder="A path, an alarm's type, a compliance rule, login, or write"
           (change)="expect(losses.value)"
         ></textarea>
       </label>

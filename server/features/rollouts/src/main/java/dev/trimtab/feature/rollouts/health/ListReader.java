@@ -24,6 +24,7 @@ final class ListReader {
     private final Flaps flaps;
     private final Map<WatchedList, Check> checks = new LinkedHashMap<>();
     private boolean isThrottled;
+    private boolean isSilent;
 
     /** @param isDevice whether the target's only backend is a device */
     ListReader(Inquiries inquiries, TargetView target, boolean isDevice, Flaps flaps) {
@@ -48,6 +49,7 @@ final class ListReader {
             if (!due.isEmpty()) {
                 FreshState state = inquiries.state(target, way, nodes(due));
                 isThrottled |= state.isThrottled();
+                isSilent |= way == Reading.ANSWER && state.view() == null;
                 due.forEach(list -> state.of(list.node).ifPresent(view -> add(list, view, way)));
             }
         }
@@ -57,9 +59,9 @@ final class ListReader {
         return check == null ? null : check.from();
     }
 
-    /** An adapter's report is all that it knows, and a throttled answer is waited for. */
+    /** An adapter's report is all that it knows. The stream of a device that does not answer may be stale. */
     private boolean isOpen(WatchedList list) {
-        return !isThrottled && (isDevice ? from(checks.get(list)) == null : !checks.containsKey(list));
+        return !isSilent && (isDevice ? from(checks.get(list)) == null : !checks.containsKey(list));
     }
 
     private static List<Path> nodes(List<WatchedList> lists) {

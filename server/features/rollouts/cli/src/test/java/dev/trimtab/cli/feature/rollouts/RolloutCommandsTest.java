@@ -47,6 +47,24 @@ class RolloutCommandsTest {
     }
 
     @Test
+    void lastLineSaysWhatWasNotWatched() throws IOException {
+        try (var server = new ScriptedServer()) {
+            server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
+            server.answer("GET /api/v1/rollouts/a1", 200, """
+    {"id": "a1", "kind": "change", "status": "completed", "verification": {"transaction": 9, "outcome": "passed",
+     "totals": [], "differences": [], "unwatched": [], "blindSpots": ["nothing under /qos is watched"],
+     "created": [{"target": "r1", "what": "Ports up", "path": "/port[name=e9]", "state": "down"}]}}""");
+
+            CommandRun run = new CommandRun.Place(folder).run("rollouts", "show", "--server", server.url(), "a1", "--follow");
+
+            assertThat(run.code()).isZero();
+            assertThat(run.out())
+                    .containsPattern("e9] +r1 +down")
+                    .endsWith("the verification of transaction 9: passed, but nothing under /qos is watched\n");
+        }
+    }
+
+    @Test
     void deploymentsAreCompleted() throws IOException {
         try (var server = new ScriptedServer()) {
             server.answer("GET /api/v1/targets/edge/data?depth=1&path=%2Fdeployment", 200, "[{\"name\": \"web\"}]");
