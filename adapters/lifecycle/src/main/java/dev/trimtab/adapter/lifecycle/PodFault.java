@@ -21,6 +21,7 @@ record PodFault(Cause cause, String text) {
 
     /** This leaves a pod half of the minute in which a verified change has to be ready. */
     private static final Duration RUNS_AFTER_START = Duration.ofSeconds(30);
+
     private static final Duration RUNS_AFTER_CRASH = Duration.ofMinutes(1);
 
     /** The causes are ordered from the least to the most informative. */

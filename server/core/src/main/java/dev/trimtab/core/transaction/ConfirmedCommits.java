@@ -529,7 +529,13 @@ public final class ConfirmedCommits {
         return undo(stored, source, by, why, _ -> true, UnaryOperator.identity());
     }
 
-    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone, UnaryOperator<Lineage> lineage) {
+    private CommitResult undo(
+            Stored stored,
+            Source source,
+            Principal by,
+            String why,
+            Predicate<TargetId> isUndone,
+            UnaryOperator<Lineage> lineage) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit()
                 .transaction(store)
@@ -549,7 +555,9 @@ public final class ConfirmedCommits {
             rollback.requireNoConflict(_ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
             Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
-            CommitResult result = transactions.commitUndo(command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply))).with(removal));
+            CommitResult result = transactions.commitUndo(
+                    command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), lineage::apply)))
+                            .with(removal));
             decided(stored);
             Rollback.noteUndone(transaction.index(), result, store);
             return result;

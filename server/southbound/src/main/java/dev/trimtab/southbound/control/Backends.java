@@ -98,7 +98,8 @@ public interface Backends extends AnswerSource {
                 .filter(BackendController::isDevice)
                 .map(BackendController::logIn)
                 .reduce((one, other) -> new Login(
-                        Comparators.min(one.access, other.access), one.failure.isEmpty() ? other.failure : one.failure));
+                        Comparators.min(one.access, other.access),
+                        one.failure.isEmpty() ? other.failure : one.failure));
     }
 
     /** Asks a target's only backend for its state at some lists. Blocks. */

@@ -49,7 +49,10 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
 
     /** Such an undo is automatic, and the change may be why the device cannot be read. */
     private boolean endsTimedCommit(LoggedChange undo) {
-        return state.history().undoneBy(undo).filter(undone -> undone.lineage().isTimed()).isPresent();
+        return state.history()
+                .undoneBy(undo)
+                .filter(undone -> undone.lineage().isTimed())
+                .isPresent();
     }
 
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
@@ -65,7 +68,9 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
         Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
         PresentTree present;
         try {
-            present = wasShown && !endsTimedCommit(undo) ? read.get() : reads.optional(read).orElse(null);
+            present = wasShown && !endsTimedCommit(undo)
+                    ? read.get()
+                    : reads.optional(read).orElse(null);
         } catch (BackendRefusedException _) {
             return List.of();
         }

@@ -45,7 +45,8 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
 
     /** What the backends have reported, without that which a poll has failed to read. */
     public static FreshState reported(TargetView view, FetchedState polled) {
-        return new FreshState(view, polled.gaps().stream().map(FetchedState.Gap::path).collect(Collectors.toSet()), false);
+        return new FreshState(
+                view, polled.gaps().stream().map(FetchedState.Gap::path).collect(Collectors.toSet()), false);
     }
 
     /** Reads some lists, or the top node of one that the backend does not give by itself. The target's reported state stays as it is. Blocks. */
@@ -80,7 +81,8 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
     }
 
     private static boolean isRead(Path list, Map<Path, Boolean> asked) {
-        return asked.entrySet().stream().anyMatch(one -> one.getValue() && one.getKey().contains(list));
+        return asked.entrySet().stream()
+                .anyMatch(one -> one.getValue() && one.getKey().contains(list));
     }
 
     /** Returns empty if the backend refuses or resets this call. */

@@ -69,7 +69,13 @@ final class Reported implements ReportListener {
     private boolean wasFull;
     private boolean ended;
 
-    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, Telemetry telemetry, StateStream stream) {
+    Reported(
+            BackendId backend,
+            LoadedModel model,
+            Targets targets,
+            InstantSource clock,
+            Telemetry telemetry,
+            StateStream stream) {
         this.stream = stream;
         this.telemetry = telemetry;
         this.room = telemetry.budget().lease(backend.toString());
@@ -94,7 +100,10 @@ final class Reported implements ReportListener {
         gone.forEach(path -> delete(now, path));
         news.forEach(reading -> put(now, reading));
         deleted.forEach((leaf, value) -> {
-            if (model.root().descendant(leaf).filter(one -> !one.config() && keylessAbove(leaf, one) == null).isPresent()) {
+            if (model.root()
+                    .descendant(leaf)
+                    .filter(one -> !one.config() && keylessAbove(leaf, one) == null)
+                    .isPresent()) {
                 stream.add(clock.instant(), leaf, value, "");
             }
         });
@@ -210,7 +219,8 @@ final class Reported implements ReportListener {
         TreeEdits.put(now, model, leaf, value);
         String gone = deleted.isEmpty() ? null : deleted.remove(leaf.path());
         if (!(value.body() instanceof Number)) {
-            String before = old != null && !old.body().equals(value.body()) ? JsonWriter.text(leaf.schema(), old) : gone;
+            String before =
+                    old != null && !old.body().equals(value.body()) ? JsonWriter.text(leaf.schema(), old) : gone;
             if (before != null) {
                 stream.add(clock.instant(), leaf.path(), before, JsonWriter.text(leaf.schema(), value));
             }

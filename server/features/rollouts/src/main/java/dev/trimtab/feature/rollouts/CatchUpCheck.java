@@ -33,7 +33,9 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
         if (!member.isReady()) {
             return member.isAbsent() && !member.isOffline() ? Optional.empty() : Optional.of(takeBack(check));
         }
-        Instant end = Instant.parse(call.memo().path("soakEnds").asText(call.now().plus(subject.policy().soakTime()).toString()));
+        Instant end = Instant.parse(call.memo()
+                .path("soakEnds")
+                .asText(call.now().plus(subject.policy().soakTime()).toString()));
         ObjectNode next = check.memo().put("soakEnds", end.toString());
         if (call.now().isBefore(end)) {
             return Optional.of(new Wait(
@@ -70,7 +72,8 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
         ObjectNode memo = JsonNodeFactory.instance.objectNode();
         if (member.mayRunChange()) {
             if (!member.differs() && waited.compareTo(subject.policy().readyTimeout()) < 0) {
-                return Optional.of(new Wait(memo, member.name() + " to be ready without the change", subject.pollInterval()));
+                return Optional.of(
+                        new Wait(memo, member.name() + " to be ready without the change", subject.pollInterval()));
             }
             answer.put("problem", "it could not go back: " + member.name() + " may still have the change");
             return Optional.empty();

@@ -79,7 +79,8 @@ final class Evidence {
                 .entries("target", "name");
         this.transactions = transactions;
         outcomes = new Outcomes(kernel.store(), targets::backends);
-        undone.forEach(index -> transactions.getOrDefault(index, Map.of()).keySet().forEach(target -> takenBack.put(target, index)));
+        undone.forEach(index ->
+                transactions.getOrDefault(index, Map.of()).keySet().forEach(target -> takenBack.put(target, index)));
         transactions.forEach((index, revisions) -> revisions.keySet().forEach(target -> latest.put(target, index)));
         var marks = new RevisionMarks(kernel.store(), targets);
         transactions.forEach((index, revisions) -> {
@@ -122,7 +123,8 @@ final class Evidence {
                 && (answer.status() == TargetResult.Status.NOT_VERIFIED
                         || targets.settings(target).stream()
                                 .flatMap(settings -> settings.backends().values().stream())
-                                .anyMatch(connection -> connection.adapter() == null && !connection.drift().readsBack()));
+                                .anyMatch(connection -> connection.adapter() == null
+                                        && !connection.drift().readsBack()));
     }
 
     /** The answer to the undo of an unconfirmed transaction, while that undo is the target's newest. */
@@ -135,14 +137,19 @@ final class Evidence {
     }
 
     private Optional<TargetResult> answer(long index, TargetId target, @Nullable Revision revision) {
-        return revision == null ? Optional.empty() : outcomes.of(index, Map.of(target, revision)).stream().findFirst();
+        return revision == null
+                ? Optional.empty()
+                : outcomes.of(index, Map.of(target, revision)).stream().findFirst();
     }
 
     /** Whether the last transaction undoes one that the backend could show. It then has to show the undo too. */
     private boolean owesEvidence(TargetId target) {
         Long index = takenBack.get(target);
         return index != null
-                && answer(index, target, transactions.getOrDefault(index, Map.of()).get(target))
+                && answer(
+                                index,
+                                target,
+                                transactions.getOrDefault(index, Map.of()).get(target))
                         .filter(forward -> forward.status() == TargetResult.Status.NOT_VERIFIED)
                         .isEmpty();
     }

@@ -119,7 +119,8 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                                     .map(gap -> ". Not watched " + gap)
                                     .collect(Collectors.joining()));
         }
-        Changes changes = Changes.of(List.of(tried.result().targets()), subjects.verifications.backends(), UnaryOperator.identity());
+        Changes changes = Changes.of(
+                List.of(tried.result().targets()), subjects.verifications.backends(), UnaryOperator.identity());
         return new Plan(
                 report.watched(baseline, verifier.gate()),
                 unwatched,

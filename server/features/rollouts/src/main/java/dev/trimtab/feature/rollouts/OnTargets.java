@@ -78,7 +78,9 @@ abstract class OnTargets implements Subject {
                 boolean hasChange = updated.contains(name)
                         && (lastForward == 0
                                 ? !poll.evidence().wasTakenBack(target)
-                                : latest > 0 && latest <= lastForward && !poll.rollout().undone().contains(latest));
+                                : latest > 0
+                                        && latest <= lastForward
+                                        && !poll.rollout().undone().contains(latest));
                 Evidence.Report report = poll.evidence().of(target);
                 if (hasChange && poll.evidence().wasCancelled(target)) {
                     report = new Evidence.Report("failed", "its change was not confirmed, and is undone", false);
@@ -146,14 +148,19 @@ abstract class OnTargets implements Subject {
     @Override
     public List<Member> silent(List<Member> some) {
         // Nothing follows the comparison of a single wave, so its login is the newest answer.
-        Set<String> answered = verifier().filter(_ -> isOneWave()).map(Verifier::loggedIn).orElse(Set.of());
-        Set<TargetId> silent = ask(some, target -> !answered.contains(target.value()) && !poll.backends().answers(target));
+        Set<String> answered =
+                verifier().filter(_ -> isOneWave()).map(Verifier::loggedIn).orElse(Set.of());
+        Set<TargetId> silent = ask(
+                some,
+                target -> !answered.contains(target.value()) && !poll.backends().answers(target));
         return some.stream().filter(member -> silent.contains(target(member))).toList();
     }
 
     @Override
     public List<String> unread() {
-        return names(members().stream().filter(member -> poll.evidence().isUnread(target(member))).toList());
+        return names(members().stream()
+                .filter(member -> poll.evidence().isUnread(target(member)))
+                .toList());
     }
 
     /** The targets of some members for which a question to their backends is true. */

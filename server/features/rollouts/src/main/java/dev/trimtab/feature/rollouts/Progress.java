@@ -190,7 +190,10 @@ public final class Progress {
 
     /** Whether a member has not confirmed what the rollout has sent. */
     boolean hasUnreachedMembers() {
-        return rollout().map(Rollout::note).filter(note -> note.contains(RolloutSteps.NOT_REACHED)).isPresent();
+        return rollout()
+                .map(Rollout::note)
+                .filter(note -> note.contains(RolloutSteps.NOT_REACHED))
+                .isPresent();
     }
 
     /** The workflow of bundles keeps no {@link #WENT_BACK}, so its last step tells whether somebody has skipped the wait. */

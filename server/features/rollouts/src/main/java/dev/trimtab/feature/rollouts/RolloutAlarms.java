@@ -96,7 +96,10 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
     /** Makes the alarm for a difference. Its readers may not all know the compliance rules. */
     private static Finding finding(Verification result, Verification.Difference broken) {
         String what = switch (broken.kind()) {
-            case LOGIN -> broken.check().equals(HealthGate.WRITE) ? "The right to write is still denied" : "A new login still fails";
+            case LOGIN ->
+                broken.check().equals(HealthGate.WRITE)
+                        ? "The right to write is still denied"
+                        : "A new login still fails";
             case FAULTS ->
                 broken.source().isEmpty() ? broken.title() + " is still raised" : "A compliance rule is still violated";
             case ENTRIES, ROAMING, PREFIXES, ALARM_LIST ->

@@ -71,7 +71,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
         return start(call, () -> {
                     TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
                     Order order = order(call, tried, false);
-                    warnings.addAll(checks.plan(call.principal(), order, tried, Occasion.BASELINE).warnings());
+                    warnings.addAll(checks.plan(call.principal(), order, tried, Occasion.BASELINE)
+                            .warnings());
                     if (tried.needsImport()) {
                         order = order(call, TransactionWrites.triedAfterImport(call, api.changes()), false);
                     }
@@ -108,10 +109,13 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
 
     @Override
     public ApiChangeDto plan(Call<?> call, TransactionWrites.Tried tried, ApiChangeDto answer) {
-        return changesNothing(tried) ? answer : withPlan(call, order(call, tried, true), tried, Occasion.DRY_RUN, answer);
+        return changesNothing(tried)
+                ? answer
+                : withPlan(call, order(call, tried, true), tried, Occasion.DRY_RUN, answer);
     }
 
-    private ApiChangeDto withPlan(Call<?> call, Order order, TransactionWrites.Tried tried, Occasion occasion, ApiChangeDto answer) {
+    private ApiChangeDto withPlan(
+            Call<?> call, Order order, TransactionWrites.Tried tried, Occasion occasion, ApiChangeDto answer) {
         var _ = rollouts.plan(call.principal(), order);
         HealthChecks.Plan health = checks.plan(call.principal(), order, tried, occasion);
         return answer.withWatched(health.watched())
@@ -131,7 +135,12 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                 return Optional.empty();
             }
             Order order = order(call, tried, true);
-            answer = withPlan(call, order, tried, Occasion.BASELINE, answer.withWarnings(tried.request().warnings()));
+            answer = withPlan(
+                    call,
+                    order,
+                    tried,
+                    Occasion.BASELINE,
+                    answer.withWarnings(tried.request().warnings()));
             ordering = tried.needsImport() ? ordering : () -> order;
         }
         return Optional.of(answer.withRollout(start(call, ordering).id()));
@@ -275,7 +284,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
     private static RolloutUndoDto dto(Progress undo) {
         Instance instance = undo.instance();
         return new RolloutUndoDto(instance.id(), word(undo.status()), instance.by(), instance.started())
-.withPartial(undo.hasUnreachedMembers() ? true : null);
+                .withPartial(undo.hasUnreachedMembers() ? true : null);
     }
 
     private static RolloutWaveDto wave(Progress.Wave wave) {

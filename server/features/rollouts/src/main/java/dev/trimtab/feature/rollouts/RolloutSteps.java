@@ -471,7 +471,8 @@ public final class RolloutSteps {
     }
 
     private ObjectNode settled(HealthCheck check) {
-        return notReached(check.answer(), unconfirmed(rollout.skipped().keySet())).putNull(CatchUpCheck.STAGE);
+        return notReached(check.answer(), unconfirmed(rollout.skipped().keySet()))
+                .putNull(CatchUpCheck.STAGE);
     }
 
     private Optional<CatchUpCheck> catchUpCheck() {
@@ -513,7 +514,8 @@ public final class RolloutSteps {
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
         List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
-        boolean isOpen = updated.stream().anyMatch(member -> !member.isReady() && !member.isAbsent() && !member.differs());
+        boolean isOpen =
+                updated.stream().anyMatch(member -> !member.isReady() && !member.isAbsent() && !member.differs());
         if ((isOpen || !Set.copyOf(rollout.absent()).containsAll(away)) && !isLate(call.since())) {
             return await(
                     JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
@@ -534,8 +536,12 @@ public final class RolloutSteps {
         if (!edited.isEmpty()) {
             addNote(answer, "left with values that somebody has set at the device: " + HealthCheck.names(edited));
         }
-        if (subject.verifier().filter(one -> one.hasNotRecovered(rollout.lastForward())).isPresent()) {
-            addNote(answer.put(Verifications.NOT_RECOVERED, rollout.lastForward()), "not everything worked again after the undo");
+        if (subject.verifier()
+                .filter(one -> one.hasNotRecovered(rollout.lastForward()))
+                .isPresent()) {
+            addNote(
+                    answer.put(Verifications.NOT_RECOVERED, rollout.lastForward()),
+                    "not everything worked again after the undo");
         }
         if (rollout.kind() != null) {
             Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());

@@ -57,7 +57,8 @@ final class Subjects {
         supersessions = new Supersessions(kernel.store());
         warnings = new Warnings(kernel.reads(), backends);
         templates = features::templateVersions;
-        verifications = new Verifications(new HealthReader.Sources(kernel, backends, new Inquiries(kernel, backends), features, RolloutAlarms.NAMES));
+        verifications = new Verifications(new HealthReader.Sources(
+                kernel, backends, new Inquiries(kernel, backends), features, RolloutAlarms.NAMES));
         lists = new MemberLists(kernel.store());
         orders = new SideRecords<>(kernel.store(), "order", Order.class);
         revisions = CacheBuilder.newBuilder()

@@ -144,7 +144,8 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
                 .forEach(
                         aborted -> rollouts.whole(aborted).rollout().ifPresent(one -> indexes.removeAll(one.undone())));
         // The undo of a member that had caught up is in effect, and is not to be undone.
-        indexes.removeIf(index -> changes(index).values().stream().anyMatch(change -> change.lineage().isUndo()));
+        indexes.removeIf(index -> changes(index).values().stream()
+                .anyMatch(change -> change.lineage().isUndo()));
         Order original = subjects.order(id);
         var undo = new Order.Undo(id, indexes, original.template() == null);
         CommitResult result = dryRun(principal.as(Source.WORKFLOW), undo);

@@ -59,7 +59,12 @@ final class Verifications {
     /** Takes a baseline. The first wave gets the one that its request has just taken, if that is of the same targets and configurations. */
     Snapshot baseline(Set<String> watched, Set<String> changed, boolean isOfRequest, Supplier<Snapshot> reading) {
         var key = new Scope(
-                Maps.toMap(watched, name -> sources.kernel().targets().find(new TargetId(name)).map(view -> view.snapshot().revision())),
+                Maps.toMap(
+                        watched,
+                        name -> sources.kernel()
+                                .targets()
+                                .find(new TargetId(name))
+                                .map(view -> view.snapshot().revision())),
                 Set.copyOf(changed));
         Snapshot taken = isOfRequest ? null : requested.asMap().remove(key);
         if (taken == null) {
@@ -107,10 +112,12 @@ final class Verifications {
                 .filter(which)
                 .map(Verification.Difference::target)
                 .collect(Collectors.toSet());
-        Verification next = result.rechecked(reader()
-                .state(targets.apply(one -> !one.target().equals(TargetId.SYSTEM.value())))
-                .logins(targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN
-                        && triedLogins.asMap().putIfAbsent(one.target(), true) == null), Inquiries.Occasion.COMPARISON)
+        Verification next = result.rechecked(reader().state(
+                        targets.apply(one -> !one.target().equals(TargetId.SYSTEM.value())))
+                .logins(
+                        targets.apply(one -> one.kind() == Snapshot.Kind.LOGIN
+                                && triedLogins.asMap().putIfAbsent(one.target(), true) == null),
+                        Inquiries.Occasion.COMPARISON)
                 .snapshot());
         if (!next.equals(result)) {
             put(next);

@@ -77,7 +77,9 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         }
         Supplier<Snapshot> reading = () ->
                 store().reader().state(all).logins(changed, occasion).snapshot().baseline();
-        return occasion == Occasion.DRY_RUN ? reading.get() : store().baseline(all, changed, poll.instance().isEmpty(), reading);
+        return occasion == Occasion.DRY_RUN
+                ? reading.get()
+                : store().baseline(all, changed, poll.instance().isEmpty(), reading);
     }
 
     /**
@@ -132,10 +134,13 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         HealthReader reader = store().reader().stateSince(baseline, changes, true);
         Snapshot state = reader.connections(baseline.logins()).snapshot();
         var unasked = new Comparison(baseline, state, gate, changes);
-        if (!isLate(waited, poll.policy().readyTimeout(), state) && !unasked.has(Verdict.LOST) && unasked.has(Verdict.UNKNOWN)) {
+        if (!isLate(waited, poll.policy().readyTimeout(), state)
+                && !unasked.has(Verdict.LOST)
+                && unasked.has(Verdict.UNKNOWN)) {
             return Finding.OPEN;
         }
-        var whole = new Comparison(baseline, reader.logins(baseline.logins(), Occasion.COMPARISON).snapshot(), gate, changes);
+        var whole = new Comparison(
+                baseline, reader.logins(baseline.logins(), Occasion.COMPARISON).snapshot(), gate, changes);
         Finding finding =
                 whole.has(Verdict.LOST) ? Finding.LOST : whole.has(Verdict.UNKNOWN) ? Finding.UNKNOWN : Finding.WORKS;
         store().put(Verification.of(
@@ -149,7 +154,9 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
 
     private Changes changes(List<Long> transactions, UnaryOperator<List<Edit>> direction) {
         return Changes.of(
-                transactions.stream().map(index -> History.find(index, poll.kernel().store()).targets()).toList(),
+                transactions.stream()
+                        .map(index -> History.find(index, poll.kernel().store()).targets())
+                        .toList(),
                 poll.backends(),
                 direction);
     }
@@ -167,7 +174,10 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                             .connections(baseline.logins())
                             .snapshot();
                     store().put(Verification.of(
-                            transaction, poll.instance(), Outcome.FAILED, new Comparison(baseline, state, gate, changes)));
+                            transaction,
+                            poll.instance(),
+                            Outcome.FAILED,
+                            new Comparison(baseline, state, gate, changes)));
                 });
     }
 
@@ -189,7 +199,8 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                         .filter(index -> index < poll.rollout().lastForward())
                         .toList(),
                 TreeEdits::reverse);
-        HealthReader reader = store().reader().stateSince(baseline, undone, false).connections(baseline.logins());
+        HealthReader reader =
+                store().reader().stateSince(baseline, undone, false).connections(baseline.logins());
         boolean isLate = isLate(waited, recoveryTime(), reader.snapshot());
         Verification back = result.undone(new Comparison(baseline, reader.snapshot(), strict, undone));
         if (isLate || back.outcome() == Outcome.RECOVERED) {
@@ -201,12 +212,15 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
             return Optional.empty();
         }
         // A device may lock an account after failed logins.
-        return Optional.of(back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN ? POLL.multipliedBy(5) : pause(waited));
+        return Optional.of(
+                back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN ? POLL.multipliedBy(5) : pause(waited));
     }
 
     /** Whether something has stayed broken after the undo of a transaction. */
     boolean hasNotRecovered(long transaction) {
-        return store().find(transaction).filter(result -> result.outcome() == Outcome.NOT_RECOVERED).isPresent();
+        return store().find(transaction)
+                .filter(result -> result.outcome() == Outcome.NOT_RECOVERED)
+                .isPresent();
     }
 
     /** How long things have to work again after the undo. A device that was cut off returns only when its own timer ends. */

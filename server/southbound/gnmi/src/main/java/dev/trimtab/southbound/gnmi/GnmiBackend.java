@@ -160,7 +160,9 @@ final class GnmiBackend implements Backend {
                     case UNAUTHENTICATED, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
                     default -> isRefusedAnyway || isThrottling(status);
                 },
-                channel -> term > 0 && values.paths().profile().checksTerm() ? probe(channel, term) : Backend.Access.LOGIN);
+                channel -> term > 0 && values.paths().profile().checksTerm()
+                        ? probe(channel, term)
+                        : Backend.Access.LOGIN);
     }
 
     private Backend.Access probe(Channel channel, long term) {
@@ -170,7 +172,9 @@ final class GnmiBackend implements Backend {
                     .set(request(new BackendChange(term, List.of(), List.of(), List.of()), takesTerm()));
             return Backend.Access.WRITE;
         } catch (StatusRuntimeException e) {
-            return e.getStatus().getCode() == Status.Code.PERMISSION_DENIED ? Backend.Access.WRITE_DENIED : Backend.Access.LOGIN;
+            return e.getStatus().getCode() == Status.Code.PERMISSION_DENIED
+                    ? Backend.Access.WRITE_DENIED
+                    : Backend.Access.LOGIN;
         }
     }
 

@@ -45,7 +45,8 @@ public record BlindSpot(String target, String part) {
         return baseline.checks(target).values().stream()
                 .filter(check -> check.kind() != Kind.FAULTS && !check.source().isEmpty())
                 .flatMap(check -> {
-                    boolean isInProtocol = Changes.scope(Path.parse(check.source())).elements().size() > 1;
+                    boolean isInProtocol =
+                            Changes.scope(Path.parse(check.source())).elements().size() > 1;
                     return check.items().keySet().stream().limit(isInProtocol ? Long.MAX_VALUE : 1);
                 })
                 .map(entry -> Changes.scope(Path.parse(entry)))
@@ -58,7 +59,9 @@ public record BlindSpot(String target, String part) {
             return Stream.empty();
         }
         return IntStream.rangeClosed(1, edit.elements().size())
-                .mapToObj(depth -> depth == 1 ? Changes.top(edit) : new Path(edit.elements().subList(0, depth)))
+                .mapToObj(depth -> depth == 1
+                        ? Changes.top(edit)
+                        : new Path(edit.elements().subList(0, depth)))
                 .filter(node -> scopes.stream().noneMatch(scope -> Changes.covers(node, scope)))
                 .limit(1);
     }

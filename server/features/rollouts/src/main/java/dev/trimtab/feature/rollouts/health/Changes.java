@@ -28,7 +28,8 @@ public record Changes(Map<String, List<Edit>> byTarget) {
      *
      * @param direction reverses the edits of one target if the transactions are undone
      */
-    public static Changes of(List<Map<TargetId, TargetChange>> transactions, Backends backends, UnaryOperator<List<Edit>> direction) {
+    public static Changes of(
+            List<Map<TargetId, TargetChange>> transactions, Backends backends, UnaryOperator<List<Edit>> direction) {
         Map<String, List<Edit>> all = new TreeMap<>();
         transactions.forEach(targets -> targets.forEach((target, change) -> {
             List<Edit> edits = LoggedChange.uncommitted(change).edits();

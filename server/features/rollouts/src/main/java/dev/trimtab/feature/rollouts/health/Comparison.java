@@ -53,7 +53,8 @@ public final class Comparison {
         before.targets()
                 .forEach((target, checks) -> checks.forEach((key, check) -> {
                     // Only an explicit denial takes the right to write.
-                    boolean isUnprobed = key.equals(HealthGate.WRITE) && now.items(target, key).isEmpty();
+                    boolean isUnprobed = key.equals(HealthGate.WRITE)
+                            && now.items(target, key).isEmpty();
                     if (check.kind() != Kind.FAULTS && !isUnprobed) {
                         compare(target, key, check);
                     }
@@ -82,18 +83,25 @@ public final class Comparison {
             boolean hasSuffered = !item.works() || item.flaps() || item.weight() < was.weight();
             if (hasSuffered && !(check.kind() == Kind.PREFIXES && isSessionAtFault(target, entry.getKey()))) {
                 String state = item.state() + (item.flaps() ? ", and went down " + item.falls() + " times" : "");
-                own.add(new Difference(target, key, check, entry.getKey(), was.state() + (was.flaps() ? ", and flapping" : ""), state,
+                own.add(new Difference(
+                        target,
+                        key,
+                        check,
+                        entry.getKey(),
+                        was.state() + (was.flaps() ? ", and flapping" : ""),
+                        state,
                         verdict(target, check, Path.parse(entry.getKey()), was, item)));
             }
         }
         if (all > 0) {
             totals.add(new Total(target, key, check.kind(), check.title(), check.source(), all, working, null));
         }
-        differences.addAll(switch (check.kind()) {
-            case ROAMING -> own.isEmpty() ? own : tolerating(check, own);
-            case ENTRIES -> withCreated(target, key, check, own);
-            case PREFIXES, LOGIN, FAULTS, ALARM_LIST -> own;
-        });
+        differences.addAll(
+                switch (check.kind()) {
+                    case ROAMING -> own.isEmpty() ? own : tolerating(check, own);
+                    case ENTRIES -> withCreated(target, key, check, own);
+                    case PREFIXES, LOGIN, FAULTS, ALARM_LIST -> own;
+                });
     }
 
     /** Gives the present health of a check's entries. One without state has left only if the reading shows that others would be there. */
@@ -102,9 +110,10 @@ public final class Comparison {
         if (check == null) {
             return _ -> Snapshot.NO_DATA;
         }
-        Supplier<Set<Path>> reporting = Suppliers.memoize(() -> Maps.filterValues(check.items(), Item::hasEvidence).keySet().stream()
-                .map(Comparison::listOf)
-                .collect(Collectors.toSet()));
+        Supplier<Set<Path>> reporting =
+                Suppliers.memoize(() -> Maps.filterValues(check.items(), Item::hasEvidence).keySet().stream()
+                        .map(Comparison::listOf)
+                        .collect(Collectors.toSet()));
         return entry -> {
             Item item = check.items().get(entry);
             if (item != null && !item.equals(Snapshot.NO_DATA)) {
@@ -130,11 +139,13 @@ public final class Comparison {
     private boolean isSessionAtFault(String target, String prefixes) {
         return before.checks(target).entrySet().stream()
                 .filter(check -> check.getValue().kind() == Kind.ENTRIES)
-                .anyMatch(check -> around(Path.parse(prefixes)).map(Path::toString).anyMatch(session -> {
-                    Item was = check.getValue().items().get(session);
-                    Item item = now.items(target, check.getKey()).getOrDefault(session, GONE);
-                    return was != null && (was.flaps() || !item.works());
-                }));
+                .anyMatch(check -> around(Path.parse(prefixes))
+                        .map(Path::toString)
+                        .anyMatch(session -> {
+                            Item was = check.getValue().items().get(session);
+                            Item item = now.items(target, check.getKey()).getOrDefault(session, GONE);
+                            return was != null && (was.flaps() || !item.works());
+                        }));
     }
 
     private Verdict verdict(String target, Check check, Path path, Item was, Item item) {
@@ -174,7 +185,9 @@ public final class Comparison {
         for (Difference one : own) {
             Path path = Path.parse(one.path());
             boolean isReplacedInVain = one.verdict() == Verdict.DELETED
-                    && (!created.isEmpty() || changes.createsPlaceBeside(target, path) || !now.checks(target).containsKey(key))
+                    && (!created.isEmpty()
+                            || changes.createsPlaceBeside(target, path)
+                            || !now.checks(target).containsKey(key))
                     && created.values().stream().noneMatch(Item::works);
             all.add(isReplacedInVain ? one.replaced(ofReplaced(target, key, check, path, created)) : one);
         }
@@ -187,10 +200,12 @@ public final class Comparison {
     }
 
     private Verdict ofReplaced(String target, String key, Check check, Path deleted, Map<String, Item> created) {
-        if (isExpected(check, deleted) || created.keySet().stream().anyMatch(one -> isExpected(check, Path.parse(one)))) {
+        if (isExpected(check, deleted)
+                || created.keySet().stream().anyMatch(one -> isExpected(check, Path.parse(one)))) {
             return Verdict.EXPECTED;
         }
-        return !now.checks(target).containsKey(key) || created.values().stream().anyMatch(item -> item.tone() == Tone.WAITING)
+        return !now.checks(target).containsKey(key)
+                        || created.values().stream().anyMatch(item -> item.tone() == Tone.WAITING)
                 ? Verdict.UNKNOWN
                 : Verdict.LOST;
     }

@@ -94,7 +94,10 @@ interface Flaps {
         return Ints.saturatedCast(counters.entrySet().stream()
                 .mapToLong(counter -> {
                     long rise = counter.getValue() - earlier.getOrDefault(counter.getKey(), 0L);
-                    int perFall = list.standard.path("transitions").path(counter.getKey()).asInt();
+                    int perFall = list.standard
+                            .path("transitions")
+                            .path(counter.getKey())
+                            .asInt();
                     return LongMath.divide(rise < 0 ? counter.getValue() : rise, perFall, RoundingMode.CEILING);
                 })
                 .max()
@@ -104,9 +107,10 @@ interface Flaps {
     /** OpenConfig gives nanoseconds since 1970, and the IETF a date. */
     private static Optional<Instant> time(@Nullable String text) {
         try {
-            return Optional.ofNullable(text).map(time -> Optional.ofNullable(Longs.tryParse(time))
-                    .map(Instant.EPOCH::plusNanos)
-                    .orElseGet(() -> OffsetDateTime.parse(time).toInstant()));
+            return Optional.ofNullable(text)
+                    .map(time -> Optional.ofNullable(Longs.tryParse(time))
+                            .map(Instant.EPOCH::plusNanos)
+                            .orElseGet(() -> OffsetDateTime.parse(time).toInstant()));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

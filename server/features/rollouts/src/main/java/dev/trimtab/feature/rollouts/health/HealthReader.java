@@ -50,7 +50,8 @@ public final class HealthReader {
     private final List<Gap> gaps = new ArrayList<>();
 
     /** Where the health comes from. The {@code ownAlarms} are about rollouts, and say nothing new of a target. */
-    public record Sources(Kernel kernel, Backends backends, Inquiries inquiries, FeaturePorts features, Set<String> ownAlarms) {}
+    public record Sources(
+            Kernel kernel, Backends backends, Inquiries inquiries, FeaturePorts features, Set<String> ownAlarms) {}
 
     /** What one target has shown in its lists. */
     private record Lists(TargetView view, Map<String, Check> checks, List<String> gaps) {}
@@ -83,7 +84,8 @@ public final class HealthReader {
             Map<String, Check> before = baseline.checks(target);
             List<WatchedList> due = lists.stream()
                     .filter(list -> before.containsKey(list.path))
-                    .filter(list -> !baseline.items(target, list.path).isEmpty() || changes.createsIn(target, list.node))
+                    .filter(list ->
+                            !baseline.items(target, list.path).isEmpty() || changes.createsIn(target, list.node))
                     .toList();
             ListReader reader = reader(view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE);
             reader.read(due, before);
@@ -93,7 +95,11 @@ public final class HealthReader {
 
     private ListReader reader(TargetView view, Flaps flaps) {
         List<BackendController> backends = sources.backends.of(view.snapshot().target());
-        return new ListReader(sources.inquiries, view, backends.size() == 1 && backends.getFirst().isDevice(), flaps);
+        return new ListReader(
+                sources.inquiries,
+                view,
+                backends.size() == 1 && backends.getFirst().isDevice(),
+                flaps);
     }
 
     private Function<Instant, List<Transition>> stream(TargetView view) {
@@ -103,12 +109,16 @@ public final class HealthReader {
     private HealthReader read(Set<String> names, BiFunction<TargetView, List<WatchedList>, Lists> reading) {
         Map<LoadedModel, List<WatchedList>> byModel = new HashMap<>();
         Map<TargetId, Supplier<Lists>> reads = new TreeMap<>();
-        names.stream().flatMap(name -> sources.kernel.targets().findLoaded(new TargetId(name)).stream()).forEach(view -> {
-            List<WatchedList> lists = byModel.computeIfAbsent(
-                    view.model(), model -> WatchedList.of(model, new Hints(sources.kernel.reads()).of(model)));
-            reads.put(view.snapshot().target(), () -> reading.apply(view, lists));
-        });
-        ask(reads.keySet(), target -> Objects.requireNonNull(reads.get(target)).get()).values().forEach(this::add);
+        names.stream()
+                .flatMap(name -> sources.kernel.targets().findLoaded(new TargetId(name)).stream())
+                .forEach(view -> {
+                    List<WatchedList> lists = byModel.computeIfAbsent(
+                            view.model(), model -> WatchedList.of(model, new Hints(sources.kernel.reads()).of(model)));
+                    reads.put(view.snapshot().target(), () -> reading.apply(view, lists));
+                });
+        ask(reads.keySet(), target -> Objects.requireNonNull(reads.get(target)).get())
+                .values()
+                .forEach(this::add);
         sources.features.faults().ifPresent(faults -> add(faults.at(reads.keySet())));
         return this;
     }
@@ -125,7 +135,10 @@ public final class HealthReader {
                 .suspensions()
                 .filter(all -> all.arePossibleIn(found.view.model()))
                 .ifPresent(all -> suspended.putAll(target, all.suspended(found.view)));
-        found.checks.values().forEach(check -> suspended.get(target).forEach(entry -> check.items().replace(entry, Snapshot.SUSPENDED)));
+        found.checks
+                .values()
+                .forEach(check ->
+                        suspended.get(target).forEach(entry -> check.items().replace(entry, Snapshot.SUSPENDED)));
         checks(target).putAll(found.checks);
         found.gaps.forEach(text -> gaps.add(new Gap(target, text)));
     }

@@ -71,10 +71,7 @@ public final class HealthReport {
                 .forEach((target, checks) -> checks.values().stream()
                         .filter(check -> check.kind() != Kind.FAULTS && check.kind() != Kind.ALARM_LIST)
                         .forEach(check -> {
-                            counts.merge(
-                                    check.title(),
-                                    visible(target, check),
-                                    Long::sum);
+                            counts.merge(check.title(), visible(target, check), Long::sum);
                             if (check.kind() == Kind.ROAMING) {
                                 roaming.add(check.title());
                             }
@@ -120,7 +117,8 @@ public final class HealthReport {
 
     /** Says what some changes would touch that nothing watches, as "nothing under /qos is watched". */
     public List<String> blindSpots(Snapshot baseline, Changes changes) {
-        return blindSpots(BlindSpot.of(changes, baseline, baseline), changes.byTarget().size());
+        return blindSpots(
+                BlindSpot.of(changes, baseline, baseline), changes.byTarget().size());
     }
 
     /** A sentence names its targets unless it is true of all that are changed. */
@@ -128,21 +126,30 @@ public final class HealthReport {
         Map<String, Set<String>> targets = new TreeMap<>();
         spots.stream()
                 .filter(spot -> visibility.apply(spot.target()).isPresent())
-                .forEach(spot -> targets.computeIfAbsent(sentence(spot), _ -> new TreeSet<>()).add(spot.target()));
+                .forEach(spot -> targets.computeIfAbsent(sentence(spot), _ -> new TreeSet<>())
+                        .add(spot.target()));
         List<String> all = targets.entrySet().stream()
                 .map(one -> one.getKey() + (one.getValue().size() < changed ? " at " + names(one.getValue()) : ""))
                 .toList();
         return all.size() <= PARTS_MAX
                 ? all
-                : Stream.concat(all.stream().limit(PARTS_MAX - 1), Stream.of((all.size() - PARTS_MAX + 1) + " more parts are not watched")).toList();
+                : Stream.concat(
+                                all.stream().limit(PARTS_MAX - 1),
+                                Stream.of((all.size() - PARTS_MAX + 1) + " more parts are not watched"))
+                        .toList();
     }
 
     private String sentence(BlindSpot spot) {
         if (spot.part().isEmpty()) {
             return "the right to write is not watched";
         }
-        boolean isVisible = visibility.apply(spot.target()).filter(one -> one.visible(Path.parse(spot.part()))).isPresent();
-        return isVisible ? "nothing under " + spot.part() + " is watched" : "a part that you may not read is not watched";
+        boolean isVisible = visibility
+                .apply(spot.target())
+                .filter(one -> one.visible(Path.parse(spot.part())))
+                .isPresent();
+        return isVisible
+                ? "nothing under " + spot.part() + " is watched"
+                : "a part that you may not read is not watched";
     }
 
     /** Warns of each expected place at which the reader sees nothing that works. It is probably misspelt. */
@@ -151,8 +158,9 @@ public final class HealthReport {
                 .filter(pattern -> baseline.targets().entrySet().stream()
                         .noneMatch(target -> target.getValue().values().stream()
                                 .flatMap(check -> check.items().keySet().stream())
-                                .anyMatch(path ->
-                                        !path.equals(Snapshot.ROOT) && Changes.covers(pattern, Path.parse(path)) && sees(target.getKey(), path))))
+                                .anyMatch(path -> !path.equals(Snapshot.ROOT)
+                                        && Changes.covers(pattern, Path.parse(path))
+                                        && sees(target.getKey(), path))))
                 .map(pattern -> "the expected loss " + pattern + " matches nothing that works now")
                 .toList();
     }
@@ -186,21 +194,27 @@ public final class HealthReport {
         boolean hidesLoss = result.differences().stream()
                 .anyMatch(one -> one.verdict().counts() && !sees(one.target(), one.kind(), one.source(), one.path()));
         return Optional.of(new VerificationDto(
-                        result.transaction(),
-                        result.rollout(),
-                        Dtos.word(result.outcome()),
-                        List.copyOf(totals.values()),
-                        differences,
-                        result.isCut() || hidesLoss,
-                        unwatched(result.gaps()))
+                                result.transaction(),
+                                result.rollout(),
+                                Dtos.word(result.outcome()),
+                                List.copyOf(totals.values()),
+                                differences,
+                                result.isCut() || hidesLoss,
+                                unwatched(result.gaps()))
                         .withCreated(Dtos.nullIfEmpty(created))
                         .withBlindSpots(Dtos.nullIfEmpty(blindSpots(result.blindSpots(), result.changed()))))
                 .filter(_ -> seesAny);
     }
 
     private static VerifiedTotalDto sum(VerifiedTotalDto one, VerifiedTotalDto other) {
-        return new VerifiedTotalDto(one.what(), IntMath.saturatedAdd(one.before(), other.before()), IntMath.saturatedAdd(one.after(), other.after()))
-                .withAfterUndo(one.afterUndo() == null ? null : IntMath.saturatedAdd(one.afterUndoOr(0), other.afterUndoOr(0)));
+        return new VerifiedTotalDto(
+                        one.what(),
+                        IntMath.saturatedAdd(one.before(), other.before()),
+                        IntMath.saturatedAdd(one.after(), other.after()))
+                .withAfterUndo(
+                        one.afterUndo() == null
+                                ? null
+                                : IntMath.saturatedAdd(one.afterUndoOr(0), other.afterUndoOr(0)));
     }
 
     /** The reason of a failed login has the device's address, so it is only for those who read all of the target. */

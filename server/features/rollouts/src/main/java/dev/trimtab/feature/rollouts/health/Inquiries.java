@@ -75,9 +75,12 @@ public final class Inquiries {
         }
         var key = new Configured(
                 target,
-                kernel.targets().find(target).map(view -> view.snapshot().revision()).orElse(Revision.NONE));
-        Optional<Backends.Login> login = Optional.ofNullable(logins.getIfPresent(key))
-                .filter(_ -> occasion == Occasion.BASELINE);
+                kernel.targets()
+                        .find(target)
+                        .map(view -> view.snapshot().revision())
+                        .orElse(Revision.NONE));
+        Optional<Backends.Login> login =
+                Optional.ofNullable(logins.getIfPresent(key)).filter(_ -> occasion == Occasion.BASELINE);
         if (login.isEmpty()) {
             logins.invalidate(key);
             login = backends.logIn(target);

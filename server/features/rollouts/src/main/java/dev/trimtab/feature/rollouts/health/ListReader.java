@@ -39,7 +39,8 @@ final class ListReader {
      * may sample what it streams. An adapter reports each change.
      */
     void read(List<WatchedList> lists, Map<String, Check> baseline) {
-        for (Reading way : isDevice ? List.of(Reading.ANSWER, Reading.REPORT) : List.of(Reading.REPORT, Reading.ANSWER)) {
+        for (Reading way :
+                isDevice ? List.of(Reading.ANSWER, Reading.REPORT) : List.of(Reading.REPORT, Reading.ANSWER)) {
             List<WatchedList> due = lists.stream()
                     .filter(list -> {
                         Reading earlier = from(baseline.get(list.path));
@@ -106,7 +107,8 @@ final class ListReader {
             return List.of(Snapshot.THROTTLED);
         }
         if (checks.isEmpty()) {
-            return List.of("its state, because " + (lists.isEmpty() ? "its model has no health hints" : "it cannot be read now"));
+            return List.of("its state, because "
+                    + (lists.isEmpty() ? "its model has no health hints" : "it cannot be read now"));
         }
         Map<String, Check> read = checks();
         List<String> gaps = new ArrayList<>();
@@ -114,7 +116,8 @@ final class ListReader {
             Check check = read.get(list.path);
             if (check != null) {
                 addGap(list, check, gaps);
-            } else if (read.values().stream().noneMatch(other -> other.title().equals(list.title)) && !checks.containsKey(list)) {
+            } else if (read.values().stream().noneMatch(other -> other.title().equals(list.title))
+                    && !checks.containsKey(list)) {
                 gaps.add("\"" + list.title + "\", because that cannot be read now");
             }
         }
@@ -122,7 +125,9 @@ final class ListReader {
     }
 
     private void addGap(WatchedList list, Check check, List<String> gaps) {
-        long unknown = check.items().values().stream().filter(item -> !item.hasEvidence()).count();
+        long unknown = check.items().values().stream()
+                .filter(item -> !item.hasEvidence())
+                .count();
         if (unknown == check.items().size() && (unknown > 0 || hasNeighbours(list))) {
             gaps.add("\"" + list.title + "\", because no state is reported");
         } else if (unknown > 0) {

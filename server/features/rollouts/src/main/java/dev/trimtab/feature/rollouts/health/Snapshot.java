@@ -54,7 +54,14 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
      * @param from where the items of a list come from; null if nothing is reported there
      * @param isComplete whether an entry that it lacks has left the list. An adapter may just not know of one
      */
-    public record Check(Kind kind, String title, String name, String source, Map<String, Item> items, @Nullable Reading from, boolean isComplete) {
+    public record Check(
+            Kind kind,
+            String title,
+            String name,
+            String source,
+            Map<String, Item> items,
+            @Nullable Reading from,
+            boolean isComplete) {
         Check(Kind kind, String title, String name, String source, Map<String, Item> items) {
             this(kind, title, name, source, items, null, false);
         }
@@ -76,7 +83,12 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
      * @param transitions the device's counters, by their leaves; null for none
      * @param falls how often it has gone down: in a baseline shortly before, and otherwise since the baseline
      */
-    public record Item(String state, Tone tone, @Nullable Integer count, @Nullable Map<String, Long> transitions, int falls) {
+    public record Item(
+            String state,
+            Tone tone,
+            @Nullable Integer count,
+            @Nullable Map<String, Long> transitions,
+            int falls) {
         Item(String state, Tone tone) {
             this(state, tone, null, null, 0);
         }

@@ -102,7 +102,18 @@ public record Verification(
         }
 
         Difference replaced(Verdict other) {
-            return new Difference(target, check, kind, title, source, path, before, "replaced, and no new one works", other, null, false);
+            return new Difference(
+                    target,
+                    check,
+                    kind,
+                    title,
+                    source,
+                    path,
+                    before,
+                    "replaced, and no new one works",
+                    other,
+                    null,
+                    false);
         }
 
         private List<String> key() {
@@ -115,7 +126,11 @@ public record Verification(
 
         private Difference undone(Snapshot now, boolean isBroken) {
             Item item = in(now);
-            String state = item != null ? item.state() : kind == Kind.FAULTS ? Comparison.NO_FAULT : hasLeft(now) ? Comparison.GONE.state() : Snapshot.NO_DATA.state();
+            String state = item != null
+                    ? item.state()
+                    : kind == Kind.FAULTS
+                            ? Comparison.NO_FAULT
+                            : hasLeft(now) ? Comparison.GONE.state() : Snapshot.NO_DATA.state();
             return new Difference(target, check, kind, title, source, path, before, after, verdict, state, isBroken);
         }
 
@@ -150,7 +165,9 @@ public record Verification(
                 all.stream().limit(DIFFERENCES_MAX).toList(),
                 all.size() > DIFFERENCES_MAX,
                 after.before().gaps(),
-                BlindSpot.of(after.changes(), after.before(), after.now()).stream().limit(BLIND_SPOTS_MAX).toList(),
+                BlindSpot.of(after.changes(), after.before(), after.now()).stream()
+                        .limit(BLIND_SPOTS_MAX)
+                        .toList(),
                 after.changes().byTarget().size());
     }
 

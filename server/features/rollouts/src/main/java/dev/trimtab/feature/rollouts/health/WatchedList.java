@@ -49,7 +49,8 @@ final class WatchedList {
 
     private final RowQuestion question;
 
-    private WatchedList(LoadedModel model, String path, SchemaNode list, Map<String, ObjectNode> hints, JsonNode standard) {
+    private WatchedList(
+            LoadedModel model, String path, SchemaNode list, Map<String, ObjectNode> hints, JsonNode standard) {
         this.path = path;
         this.node = list.path();
         this.standard = standard;
@@ -61,28 +62,47 @@ final class WatchedList {
             kind = rule(Tone.BAD).isPresent() ? Kind.ENTRIES : Kind.ROAMING;
         }
         Stream<String> optional = Stream.concat(
-                        Stream.of(MESSAGE, standard.at("/count/leaf").asText(), standard.path("since").asText()),
+                        Stream.of(
+                                MESSAGE,
+                                standard.at("/count/leaf").asText(),
+                                standard.path("since").asText()),
                         standard.path("transitions").propertyStream().map(Map.Entry::getKey))
                 .filter(leaf -> has(list, leaf));
         question = RowQuestion.withReported(
-                path, String.join(",", Stream.concat(rules.stream().map(Rule::leaf), optional).distinct().toList()));
+                path,
+                String.join(
+                        ",",
+                        Stream.concat(rules.stream().map(Rule::leaf), optional)
+                                .distinct()
+                                .toList()));
         var _ = question.misfit(model); // binds it to the model, so that it is only read from now on
     }
 
     /** Returns them in the order of their paths. */
     static List<WatchedList> of(LoadedModel model, Map<String, ObjectNode> hints) {
         Map<String, JsonNode> standard = StandardHints.of(model);
-        return new TreeSet<>(Sets.union(hints.keySet(), standard.keySet())).stream()
-                .filter(path -> standard.containsKey(path) || hint(hints, path).has("health"))
-                .flatMap(path -> model.root().descendant(Path.parse(path)).stream()
-                        .flatMap(list -> {
-                            var one = new WatchedList(model, path, list, hints, standard.getOrDefault(path, MissingNode.getInstance()));
-                            boolean canWork = one.isCounted()
-                                    ? has(list, one.standard.at("/count/leaf").asText())
-                                    : one.rule(Tone.GOOD).isPresent();
-                            return canWork ? Stream.of(one) : Stream.empty();
-                        }))
-                .toList();
+        return new TreeSet<>(Sets.union(hints.keySet(), standard.keySet()))
+                .stream()
+                        .filter(path ->
+                                standard.containsKey(path) || hint(hints, path).has("health"))
+                        .flatMap(path -> model.root().descendant(Path.parse(path)).stream()
+                                .flatMap(list -> {
+                                    var one = new WatchedList(
+                                            model,
+                                            path,
+                                            list,
+                                            hints,
+                                            standard.getOrDefault(path, MissingNode.getInstance()));
+                                    boolean canWork = one.isCounted()
+                                            ? has(
+                                                    list,
+                                                    one.standard
+                                                            .at("/count/leaf")
+                                                            .asText())
+                                            : one.rule(Tone.GOOD).isPresent();
+                                    return canWork ? Stream.of(one) : Stream.empty();
+                                }))
+                        .toList();
     }
 
     private static JsonNode hint(Map<String, ObjectNode> hints, String path) {
@@ -129,7 +149,8 @@ final class WatchedList {
             Item item = isCounted() ? counted(row) : judged(row);
             if (item.hasEvidence() && kind == Kind.ENTRIES) {
                 Map<String, Long> counters = counters(row);
-                int falls = flaps.falls(this, entry, counters, row.value(standard.path("since").asText()));
+                int falls = flaps.falls(
+                        this, entry, counters, row.value(standard.path("since").asText()));
                 item = new Item(item.state(), item.tone(), item.count(), counters.isEmpty() ? null : counters, falls);
             }
             items.put(entry, item);
@@ -143,7 +164,8 @@ final class WatchedList {
             return row.value(rule(Tone.GOOD).orElseThrow().leaf()) == null ? Snapshot.NO_DATA : Snapshot.UNCLEAR;
         }
         String why = health.tone() == Tone.BAD ? row.value(MESSAGE) : null;
-        return new Item(health.title() + (why == null ? "" : ": " + Ascii.truncate(why, REASON_MAX, "...")), health.tone());
+        return new Item(
+                health.title() + (why == null ? "" : ": " + Ascii.truncate(why, REASON_MAX, "...")), health.tone());
     }
 
     private Item counted(Row row) {
@@ -154,9 +176,11 @@ final class WatchedList {
         List<String> all = values == null ? List.of() : Splitter.on(", ").splitToList(values);
         String working = standard.at("/count/value").asText("accepted");
         int count = kind == Kind.PREFIXES
-                ? Ints.saturatedCast(Optional.ofNullable(Longs.tryParse(all.getFirst())).orElse(0L))
+                ? Ints.saturatedCast(
+                        Optional.ofNullable(Longs.tryParse(all.getFirst())).orElse(0L))
                 : Collections.frequency(all, working);
-        return new Item((count == 0 ? "none" : count) + " " + working, count == 0 ? Tone.BAD : Tone.GOOD, count, null, 0);
+        return new Item(
+                (count == 0 ? "none" : count) + " " + working, count == 0 ? Tone.BAD : Tone.GOOD, count, null, 0);
     }
 
     private Map<String, Long> counters(Row row) {

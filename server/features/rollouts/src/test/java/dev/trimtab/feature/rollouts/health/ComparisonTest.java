@@ -35,10 +35,7 @@ class ComparisonTest {
 
     private static List<Verdict> verdicts(Snapshot before, Snapshot now, String... expected) {
         return new Comparison(
-                        before.baseline(),
-                        now,
-                        new HealthGate(Duration.ZERO, "", List.of(expected), 10),
-                        Changes.NONE)
+                        before.baseline(), now, new HealthGate(Duration.ZERO, "", List.of(expected), 10), Changes.NONE)
                 .differences().stream().map(Difference::verdict).toList();
     }
 

@@ -30,7 +30,9 @@ final class FlapsTest {
 
     private static final WatchedList PORTS = WatchedList.of(
                     LoadedModel.load(new ModelDescription(
-                            new ModelId("ports", "1.0.0"), "Ports", List.of(new YangSource("openconfig-interfaces.yang", YANG, true)))),
+                            new ModelId("ports", "1.0.0"),
+                            "Ports",
+                            List.of(new YangSource("openconfig-interfaces.yang", YANG, true)))),
                     Map.of("/interfaces/interface", (ObjectNode) Json.read("""
                             {"health": [{"title": "up", "leaf": "state/oper-status", "value": "UP", "tone": "good"}]}""".getBytes(StandardCharsets.UTF_8))))
             .getFirst();
@@ -42,15 +44,18 @@ final class FlapsTest {
         var check = new Check(Kind.ENTRIES, "Ports up", "", PORTS.path, Map.of(PORT, was));
         var baseline = new Snapshot(Map.of("t", Map.of(PORTS.path, check)), List.of(), NOW);
 
-        assertThat(Flaps.since(baseline, "t", _ -> List.of()).falls(PORTS, PORT, Map.of(COUNTER, after), null)).isEqualTo(falls);
+        assertThat(Flaps.since(baseline, "t", _ -> List.of()).falls(PORTS, PORT, Map.of(COUNTER, after), null))
+                .isEqualTo(falls);
     }
 
     @ParameterizedTest
     @CsvSource({"15, 5, 3600, true", "15, 600, 3600, false", "15, 5, 10, false", "3, 5, 3600, false"})
-    void portHasFlappedIfItHasOftenFallenAndHasJustComeUpByItself(long transitions, int upSeconds, int unchangedSeconds, boolean flaps) {
+    void portHasFlappedIfItHasOftenFallenAndHasJustComeUpByItself(
+            long transitions, int upSeconds, int unchangedSeconds, boolean flaps) {
         String upSince = NOW.minusSeconds(upSeconds).getEpochSecond() + "000000000";
 
-        int falls = Flaps.before(NOW, NOW.minusSeconds(unchangedSeconds), _ -> List.of()).falls(PORTS, PORT, Map.of(COUNTER, transitions), upSince);
+        int falls = Flaps.before(NOW, NOW.minusSeconds(unchangedSeconds), _ -> List.of())
+                .falls(PORTS, PORT, Map.of(COUNTER, transitions), upSince);
 
         assertThat(falls > 1).isEqualTo(flaps);
     }

@@ -32,7 +32,7 @@ final class StandardHintsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd, 9",
+        "openconfig, openconfig-network-instance openconfig-ospf-types openconfig-interfaces openconfig-lacp openconfig-bfd, 11",
         "ietf, ietf-interfaces ietf-routing ietf-ospf ietf-isis ietf-bfd ietf-bfd-ip-sh ietf-bfd-ip-mh ietf-bfd-lag, 9"
     })
     void hintsFitThePublishedModules(String corpus, String modules, int lists) throws IOException {
@@ -44,16 +44,23 @@ final class StandardHintsTest {
         assertThat(hints.keySet()).hasSize(lists);
         hints.forEach((list, hint) -> {
             Stream.concat(Stream.of(hint.path("count")), hint.path("health").valueStream())
-                    .filter(rule -> rule.has("value") && !(list.contains("interfaces-state") && rule.path("leaf").asText().equals("enabled")))
+                    .filter(rule -> rule.has("value")
+                            && !(list.contains("interfaces-state")
+                                    && rule.path("leaf").asText().equals("enabled")))
                     .forEach(rule -> {
                         var type = leaf(model, list, rule.path("leaf").asText()).type();
-                        assertThat(type.canonical(type.parse(rule.path("value").asText()))).isEqualTo(rule.path("value").asText());
+                        assertThat(type.canonical(type.parse(rule.path("value").asText())))
+                                .isEqualTo(rule.path("value").asText());
                     });
             Stream.concat(
                             hint.path("transitions").propertyStream().map(Map.Entry::getKey),
-                            Stream.of(hint.path("since").asText(), hint.at("/count/leaf").asText()))
+                            Stream.of(
+                                    hint.path("since").asText(),
+                                    hint.at("/count/leaf").asText()))
                     .filter(name -> !name.isEmpty())
-                    .forEach(name -> assertThat(leaf(model, list, name).config()).as(name).isFalse());
+                    .forEach(name -> assertThat(leaf(model, list, name).config())
+                            .as(name)
+                            .isFalse());
         });
     }
 
@@ -67,7 +74,8 @@ final class StandardHintsTest {
     private static LoadedModel load(Path corpus, List<String> modules) throws IOException {
         Map<String, Path> files = new HashMap<>();
         try (Stream<Path> all = Files.walk(corpus)) {
-            all.sorted().forEach(file -> files.put(file.getFileName().toString().replaceFirst("(@.*)?\\.yang$", ""), file));
+            all.sorted()
+                    .forEach(file -> files.put(file.getFileName().toString().replaceFirst("(@.*)?\\.yang$", ""), file));
         }
         Map<String, YangSource> sources = new HashMap<>();
         for (var open = new ArrayDeque<>(modules); !open.isEmpty(); ) {
@@ -79,6 +87,7 @@ final class StandardHintsTest {
                 NEEDED.matcher(text).results().forEach(needed -> open.add(needed.group(1)));
             }
         }
-        return LoadedModel.load(new ModelDescription(new ModelId("public", "1.0.0"), "Public modules", List.copyOf(sources.values())));
+        return LoadedModel.load(
+                new ModelDescription(new ModelId("public", "1.0.0"), "Public modules", List.copyOf(sources.values())));
     }
 }

@@ -39,12 +39,15 @@ final class VerificationText {
                         one.before(),
                         one.after())));
         var created = new Table("created", "target", "state");
-        result.createdOrEmpty().stream().limit(DIFFERENCES_MAX).forEach(one -> created.row(one.path(), one.target(), one.state()));
+        result.createdOrEmpty().stream()
+                .limit(DIFFERENCES_MAX)
+                .forEach(one -> created.row(one.path(), one.target(), one.state()));
         var lines = new Lines();
         Stream.of(totals, differences, created)
                 .filter(Table::hasRows)
                 .forEach(table -> lines.add("").addAll(table.lines()));
-        int more = Math.max(0, result.differences().size() - DIFFERENCES_MAX) + Math.max(0, result.createdOrEmpty().size() - DIFFERENCES_MAX);
+        int more = Math.max(0, result.differences().size() - DIFFERENCES_MAX)
+                + Math.max(0, result.createdOrEmpty().size() - DIFFERENCES_MAX);
         if (more > 0) {
             lines.add("and {} more; trimtab rollouts show {} -o json lists them", more, result.rollout());
         }

@@ -55,7 +55,8 @@ class RolloutCommandsTest {
      "totals": [], "differences": [], "unwatched": [], "blindSpots": ["nothing under /qos is watched"],
      "created": [{"target": "r1", "what": "Ports up", "path": "/port[name=e9]", "state": "down"}]}}""");
 
-            CommandRun run = new CommandRun.Place(folder).run("rollouts", "show", "--server", server.url(), "a1", "--follow");
+            CommandRun run =
+                    new CommandRun.Place(folder).run("rollouts", "show", "--server", server.url(), "a1", "--follow");
 
             assertThat(run.code()).isZero();
             assertThat(run.out())
