@@ -31,6 +31,8 @@ interface Flaps {
     Duration RECENT = Duration.ofMinutes(10);
 
     /**
+     * Counts the falls of one entry.
+     *
      * @param counters the entry's counters of transitions, by their leaves
      * @param upSince when the entry came up last, by the device's clock; null if it does not say
      */
