@@ -176,19 +176,20 @@ final class Evidence {
         }
         long applied = Long.parseLong("0" + state.text("applied-revision"));
         boolean isConfirmed = undone == null ? answer != null || !latest.containsKey(target) : applied > undone.value();
+        boolean isUnverified = answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters;
+        boolean isOwed = isUnverified && owesEvidence(target);
         if (sync.equals("held")) {
-            return new Report("unknown", "its backend is held", isConfirmed);
+            return new Report("unknown", "its backend is held", isConfirmed && !isOwed);
         }
         if (sync.equals("unreachable")
                 || !state.text("connection").equals("connected")
                 || state.text("cause").equals(Cause.NO_ANSWER.word())) {
-            return new Report("unknown", "not connected", isConfirmed, true);
+            return new Report("unknown", "not connected", isConfirmed && !isOwed, true);
         }
         boolean isVerifiedSince = answer != null
                 && applied >= answer.revision().value()
                 && (sync.equals("in-sync") || state.text("cause").equals(Cause.NOT_SHOWN.word()));
-        if (answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters) {
-            boolean isOwed = owesEvidence(target);
+        if (answer != null && isUnverified) {
             if (isOwed && !sync.equals("in-sync") && answer.message().contains(StateReport.NOT_SHOWN)) {
                 return new Report("failed", DIFFERS + answer.message(), false);
             }
