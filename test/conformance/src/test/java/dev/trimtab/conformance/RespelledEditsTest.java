@@ -219,7 +219,9 @@ class RespelledEditsTest {
         await().until(() -> !onDevice().toString().contains("drift"));
 
         assertThat(vlans("trunk")).isEmpty();
-        assertThat(onDevice().findValuesAsText("interface-mode")).filteredOn("ACCESS"::equals).hasSize(2);
+        assertThat(onDevice().findValuesAsText("interface-mode"))
+                .filteredOn("ACCESS"::equals)
+                .hasSize(2);
         awaitSync("drifted");
         correct();
         assertThat(vlans("trunk")).isEqualTo("[30]");
@@ -317,7 +319,8 @@ class RespelledEditsTest {
         applied("update", NEIGHBOR + "/config/description", "'value': 'ours', 'import': true");
 
         applied("update", INSTANCE + "/group[name=transit]/hold-time", "'value': 30, 'import': true");
-        undo(commit(operation("delete", POLICIES, "'import': false"), operation("delete", "/policies", "'import': false")));
+        undo(commit(
+                operation("delete", POLICIES, "'import': false"), operation("delete", "/policies", "'import': false")));
         applied("delete", INSTANCE, "'import': false");
         applied("delete", "/policies/policy[name=rest]", "'import': false");
 

@@ -50,7 +50,9 @@ public record OptionalRestriction(Instance list, Instance mode) {
 
     /** Whether one tree has a trunk where a later one has neither that nor its list. */
     public boolean hasEnded(DataTreeSnapshot before, DataTreeSnapshot after) {
-        return isInEffect(before) && !isInEffect(after) && after.readNode(list.id()).isEmpty();
+        return isInEffect(before)
+                && !isInEffect(after)
+                && after.readNode(list.id()).isEmpty();
     }
 
     /** Why adding or removing single values would do the opposite of what is meant; empty if it would not. */

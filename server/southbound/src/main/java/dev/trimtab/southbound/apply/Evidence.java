@@ -164,7 +164,8 @@ public record Evidence(
                         plan.to().revision(),
                         entry -> !Nodes.at(plan.to(), entry).isEmpty()
                                 && !plan.from().isEmpty()
-                                && plan.from().stream().allMatch(one -> Nodes.at(one, entry).isEmpty())
+                                && plan.from().stream()
+                                        .allMatch(one -> Nodes.at(one, entry).isEmpty())
                                 && changes.get().stream()
                                         .noneMatch(one -> one.lineage().isUndo() || one.isImportAt(state.id())));
         MergedLists.noteShared(

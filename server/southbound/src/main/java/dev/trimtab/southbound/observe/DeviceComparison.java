@@ -165,7 +165,9 @@ public final class DeviceComparison {
         }
         if (state.policy().correctsDrift()) {
             returned.addAll(missingAmong(state.records().partial().paths()));
-            endedTrunks().forEach(one -> returned.addAll(List.of(one.list().path(), one.mode().path())));
+            endedTrunks()
+                    .forEach(one -> returned.addAll(
+                            List.of(one.list().path(), one.mode().path())));
         }
         var hashed = new HashedLeaves(reads.habits(), settings);
         if (scope.isExclusive) {

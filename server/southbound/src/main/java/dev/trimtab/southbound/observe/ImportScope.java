@@ -70,7 +70,8 @@ final class ImportScope {
                 .map(edit -> edit.at().path())
                 .toList();
         this.onlyAdded = edits.stream()
-                .filter(edit -> edit.operation() instanceof Operation.Values && !placed.contains(edit.at().path()))
+                .filter(edit -> edit.operation() instanceof Operation.Values
+                        && !placed.contains(edit.at().path()))
                 .collect(Collectors.groupingBy(edit -> edit.at().path()))
                 .entrySet()
                 .stream()

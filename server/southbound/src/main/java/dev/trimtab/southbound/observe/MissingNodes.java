@@ -188,7 +188,9 @@ public final class MissingNodes {
                 .allMatch(one -> Nodes.at(one, node).isEmpty()
                         || !Nodes.at(present, node).isEmpty());
         var scope = new ImportScope(present, device, shown, isAllowed.and(isTheirs), found.isExclusive());
-        places.forEach(place -> scope.take(device.canonical(place), partial.contains(place) && !Nodes.at(present, place).isEmpty()));
+        places.forEach(place -> scope.take(
+                device.canonical(place),
+                partial.contains(place) && !Nodes.at(present, place).isEmpty()));
         List<Instance> taken = scope.complete();
         List<Path> named = new ArrayList<>(scope.named());
         List<Operation> operations = new ArrayList<>(

@@ -113,7 +113,8 @@ final class GoneEntries {
         return new BackendRefusedException("nothing is sent, since the device does not show "
                 + StateReport.listed(gone)
                 + ". Somebody has deleted that there, or access rules (NACM) hide it. Write it again with " + drift
-                + " --correct', or undo the transactions that write in that entry, and accept the deletion with " + drift
+                + " --correct', or undo the transactions that write in that entry, and accept the deletion with "
+                + drift
                 + " --adopt'");
     }
 

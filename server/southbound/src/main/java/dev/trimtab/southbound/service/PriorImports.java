@@ -134,7 +134,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                             .orElse(Set.of());
                     if (!partial.isEmpty()) {
                         reads.find(principal, Action.READ, target).stream()
-                                .flatMap(reader -> ResolvedEdit.all(deletes, reader.view().snapshot()).stream())
+                                .flatMap(reader ->
+                                        ResolvedEdit.all(deletes, reader.view().snapshot()).stream())
                                 .filter(edit -> partial.contains(edit.at().path()))
                                 .forEach(edit -> found.add(edit.operation()));
                     }
