@@ -94,11 +94,23 @@ function placed<Row extends { path: string }>(rows: Row[]) {
     }
   `,
   styles: `
-    :host { display: grid; gap: 6px; }
-    td, .spot { overflow-wrap: anywhere; }
-    td tt-pill { margin-right: 6px; }
-    .spot { margin: 0; }
-    .spot::first-letter { text-transform: uppercase; }
+    :host {
+      display: grid;
+      gap: 6px;
+    }
+    td,
+    .spot {
+      overflow-wrap: anywhere;
+    }
+    td tt-pill {
+      margin-right: 6px;
+    }
+    .spot {
+      margin: 0;
+    }
+    .spot::first-letter {
+      text-transform: uppercase;
+    }
   `,
 })
 export class VerificationTable {
