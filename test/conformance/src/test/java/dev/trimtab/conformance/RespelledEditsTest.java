@@ -223,8 +223,50 @@ class RespelledEditsTest {
                 .filteredOn("ACCESS"::equals)
                 .hasSize(2);
         awaitSync("drifted");
+        assertThat(send("POST", TRANSACTIONS + "?dry-run=true", body(operation("add", VLANS, "'value': 31")))
+                        .toString())
+                .contains("no longer a trunk");
         correct();
         assertThat(vlans("trunk")).isEqualTo("[30]");
+    }
+
+    @Test
+    void undoOfAWriteOfTheWholeListLeavesTheOtherVlansToOthersAgain() {
+        applied("add", VLANS, "'value': 30");
+
+        undo(applied("replace", VLANS, "'value': [50]"));
+        assertThat(drift()).isEmpty();
+        undo(applied("delete", "/interfaces", "'import': false"));
+        assertThat(drift()).isEmpty();
+
+        correct();
+        assertThat(vlans("trunk")).isEqualTo("[10,'20..21',30,'100..110']");
+    }
+
+    @Test
+    void deleteOfAPortTakesTheVlansThatWereNotImportedAndItsUndoBringsThemBack() {
+        applied("add", VLANS, "'value': 30");
+
+        JsonNode deleted =
+                requireApplied(send("DELETE", "/router/v1.0.x/" + target + "/interfaces/interface/trunk", ""));
+        assertThat(onDevice().toString()).doesNotContain("100..110");
+
+        undo(deleted);
+        correct();
+        assertThat(vlans("trunk")).isEqualTo("[10,'20..21',30,'100..110']");
+    }
+
+    @Test
+    void refusedCorrectionDoesNotCountTheVlansOfOthersAsCarriedOut() {
+        applied("add", VLANS, "'value': 30");
+        device.refuse("no");
+        try {
+            clients.rest("POST", "/api/v1/targets/" + target + "/drift/correct", "", "");
+            awaitSync("refused");
+            assertThat(send("GET", "/api/v1/targets/" + target, "").toString()).doesNotContain("carried it out");
+        } finally {
+            device.behave();
+        }
     }
 
     @Test

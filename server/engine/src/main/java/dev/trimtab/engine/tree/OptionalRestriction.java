@@ -19,6 +19,10 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 public record OptionalRestriction(Instance list, Instance mode) {
     public static final String NO_LIST = "a trunk without a list carries all VLANs";
 
+    /** For a port that is configured as a trunk, and is none at its device. */
+    public static final Objection ENDED = new Objection(
+            "the port is no longer a trunk", "To make it one again, set the whole list and correct the drift");
+
     private static final String LIST = "trunk-vlans";
     private static final String MODE = "interface-mode";
     private static final String TRUNK = "TRUNK";

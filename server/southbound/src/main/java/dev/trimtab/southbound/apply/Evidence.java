@@ -8,7 +8,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.plan.MergedLists;
+import dev.trimtab.southbound.plan.ListSharing;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Replay;
 import dev.trimtab.southbound.records.DeliveryState;
@@ -168,7 +168,7 @@ public record Evidence(
                                         .allMatch(one -> Nodes.at(one, entry).isEmpty())
                                 && changes.get().stream()
                                         .noneMatch(one -> one.lineage().isUndo() || one.isImportAt(state.id())));
-        MergedLists.noteShared(
+        ListSharing.note(
                 state,
                 plan.restoration().hasImport()
                         ? changes.get()

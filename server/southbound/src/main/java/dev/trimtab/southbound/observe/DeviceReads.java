@@ -63,6 +63,10 @@ public final class DeviceReads {
     private @Nullable PresentTree touched;
 
     private Set<Path> covered = Set.of();
+
+    /** The answers of {@link #around}, by their paths. */
+    private final Map<Path, PresentTree> surroundings = new HashMap<>();
+
     private final List<PresentTree> decoded = new ArrayList<>();
 
     private final Set<Violation> foreign = new LinkedHashSet<>();
@@ -200,7 +204,10 @@ public final class DeviceReads {
                 around = around.parent();
             }
         }
-        return decode(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
+        PresentTree present =
+                decode(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
+        paths.forEach(path -> surroundings.put(path, present));
+        return present;
     }
 
     /** The device's configuration at some places, and perhaps more, in one exchange. */
@@ -239,9 +246,11 @@ public final class DeviceReads {
         return touched;
     }
 
-    /** The answer of {@link #beforeWriting}, if that covers a place. Reads nothing. */
+    /** The answer of {@link #beforeWriting} or {@link #around}, if that covers a place. Reads nothing. */
     public Optional<PresentTree> shownBefore(Path place, TargetSnapshot intended) {
-        return Optional.ofNullable(touched).filter(_ -> covers(readable(intended.model(), Stream.of(place))));
+        return Optional.ofNullable(touched)
+                .filter(_ -> covers(readable(intended.model(), Stream.of(place))))
+                .or(() -> Optional.ofNullable(surroundings.get(place)));
     }
 
     private boolean covers(List<Path> paths) {

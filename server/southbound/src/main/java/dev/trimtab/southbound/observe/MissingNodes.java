@@ -34,6 +34,7 @@ import org.opendaylight.yangtools.yang.model.api.ElementCountConstraintAware;
 public final class MissingNodes {
     private final TargetSnapshot present;
     private final Set<Path> partial;
+    private final Set<Path> shared;
     private final Predicate<Path> isAllowed;
     private final List<ResolvedEdit> edits;
 
@@ -44,6 +45,9 @@ public final class MissingNodes {
 
     /** The leaf-lists in which values are added or removed. Their other values are not imported, so they remain the colleagues'. */
     private final Set<Path> leafLists = new HashSet<>();
+
+    /** The shared leaf-lists that are deleted. They are imported whole, so that all of them goes. */
+    private final Set<Path> deletedLists = new LinkedHashSet<>();
 
     /**
      * An import.
@@ -60,12 +64,14 @@ public final class MissingNodes {
      * Finds what some operations refer to.
      *
      * @param partial the entries of which the configuration has only the keys and the required leaves
+     * @param shared the leaf-lists of which it has only some values
      * @param isAllowed selects the places that may be imported
      */
     public MissingNodes(
-            TargetSnapshot present, List<Operation> operations, Set<Path> partial, Predicate<Path> isAllowed) {
+            TargetSnapshot present, List<Operation> operations, Set<Path> partial, Set<Path> shared, Predicate<Path> isAllowed) {
         this.present = present;
         this.partial = partial;
+        this.shared = shared;
         this.isAllowed = isAllowed;
         this.edits = ResolvedEdit.all(operations, present);
         edits.forEach(this::add);
@@ -74,6 +80,7 @@ public final class MissingNodes {
     /** Whether the device may have something for them, or may show that one would do harm. */
     public boolean mayConcernDevice() {
         return !places.isEmpty()
+                || !deletedLists.isEmpty()
                 || !values.isEmpty()
                 || new EditObstacles(present, present, edits).emptiesRestriction()
                 || ImportScope.refersToNothing(present, edits);
@@ -91,6 +98,9 @@ public final class MissingNodes {
         Operation operation = edit.operation();
         if (operation instanceof Operation.Values) {
             leafLists.add(at.path());
+        }
+        if (operation instanceof Operation.Delete) {
+            shared.stream().filter(edit::clears).filter(isAllowed).forEach(deletedLists::add);
         }
         Optional<Path> entry = edited(edit);
         if (operation instanceof Operation.Move) {
@@ -211,6 +221,10 @@ public final class MissingNodes {
                         merged.add(list.path());
                     }
                 });
+        deletedLists.forEach(list -> wholeList(device, list, sent).ifPresent(operation -> {
+            operations.add(operation);
+            named.add(list);
+        }));
         return new Found(
                 named,
                 operations,
@@ -230,19 +244,23 @@ public final class MissingNodes {
                 : Optional.empty();
     }
 
-    /** Imports the values that some edits of one leaf-list name. For a position it is the device's list, unless a change of that waits. */
+    /** Imports the values that some edits of one leaf-list name. For a position it is the device's list. */
     private Optional<Operation> someValues(TargetSnapshot device, List<ResolvedEdit> own, List<TargetSnapshot> sent) {
         Instance list = own.getFirst().at();
         if (own.stream().noneMatch(ResolvedEdit::placesValues) || !places.contains(list.path())) {
             Set<String> wanted = Sets.difference(values.get(list.path()), LeafListValues.sent(list, sent));
             return edit(device, list, wanted::contains, false);
         }
-        Optional<String> configured = Nodes.json(present, list.path());
-        return Nodes.json(device, list.path())
+        return wholeList(device, list.path(), sent);
+    }
+
+    /** Imports a configured leaf-list as the device has it, unless a change of it waits. */
+    private Optional<Operation> wholeList(TargetSnapshot device, Path list, List<TargetSnapshot> sent) {
+        Optional<String> configured = Nodes.json(present, list);
+        return Nodes.json(device, list)
                 .filter(json -> !configured.equals(Optional.of(json))
-                        && sent.stream()
-                                .allMatch(one -> Nodes.json(one, list.path()).equals(configured)))
-                .map(json -> Operation.Replace.ofJson(present.target(), list.path(), json));
+                        && sent.stream().allMatch(one -> Nodes.json(one, list).equals(configured)))
+                .map(json -> Operation.Replace.ofJson(present.target(), list, json));
     }
 
     /** Adds or removes some of the values that a device has in a leaf-list; empty if it has none of them. */

@@ -12,7 +12,6 @@ import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -20,7 +19,6 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
-import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
@@ -33,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -247,65 +244,6 @@ public final class MergedLists {
                     "the values of " + at.path()
                             + " cannot be changed: the device does not tell which others it has. Nothing is sent, and it is tried again each minute");
         }
-    }
-
-    /** Leaves out the confirmed commits that were rolled back, and their undos. Together they end the sharing of no list. */
-    static List<LoggedChange> withoutCancelled(List<LoggedChange> changes) {
-        Set<Revision> timed = changes.stream()
-                .filter(change -> change.lineage().isTimed())
-                .map(LoggedChange::revision)
-                .collect(Collectors.toSet());
-        Set<Revision> cancelled = changes.stream()
-                .filter(undo -> timed.contains(undo.lineage().undone()))
-                .flatMap(undo -> Stream.of(undo.revision(), undo.lineage().undone()))
-                .collect(Collectors.toSet());
-        return changes.stream()
-                .filter(change -> !cancelled.contains(change.revision()))
-                .toList();
-    }
-
-    /**
-     * Notes which leaf-lists are shared once a device has some changes: nobody has written them as a whole, so the values that others add
-     * there are no drift.
-     */
-    public static void noteShared(DeliveryState state, List<LoggedChange> changes, TargetSnapshot to) {
-        Set<Path> known = Set.copyOf(state.memory().paths(DeviceMemory.Kind.SHARED));
-        Set<Path> shared = new HashSet<>(known);
-        for (LoggedChange change : withoutCancelled(changes)) {
-            Set<Path> merged = change.lineage().merged();
-            if (state.policy().isExclusive() || (shared.isEmpty() && merged.isEmpty())) {
-                continue;
-            }
-            ChangedNodes changed = ChangedNodes.of(change, change.edits(), to);
-            shared.removeIf(list -> !merged.contains(list) && changed.contains(list));
-            merged.stream()
-                    .filter(list -> changed.contains(list)
-                            && (Nodes.at(changed.before(), list).isEmpty()
-                                    || isOfServices(state, list)
-                                    || changes.stream().anyMatch(earlier -> isCreatedByService(list, earlier, to))))
-                    .forEach(shared::add);
-        }
-        state.memory().replace(facts(Sets.difference(known, shared)), facts(Sets.difference(shared, known)));
-    }
-
-    private static boolean isCreatedByService(Path list, LoggedChange change, TargetSnapshot like) {
-        if (!change.change().rendered().test(list)) {
-            return false;
-        }
-        ChangedNodes changed = ChangedNodes.of(change, change.edits(), like, _ -> false);
-        return Nodes.at(changed.before(), list).isEmpty() && changed.contains(list);
-    }
-
-    private static boolean isOfServices(DeliveryState state, Path list) {
-        return state.sent().confirmed().stream()
-                .anyMatch(last -> OwnedListChanges.claims(last)
-                        .filter(claims ->
-                                Nodes.at(last, list).stream().anyMatch(ours -> LeafListValues.isShared(ours, claims)))
-                        .isPresent());
-    }
-
-    private static List<DeviceMemory.Fact> facts(Set<Path> lists) {
-        return lists.stream().map(DeviceMemory.Fact::shared).toList();
     }
 
     private static boolean isSame(Instance at, List<Object> one, List<Object> other) {

@@ -23,6 +23,11 @@ final class RestrictionEdits {
     private List<Object> start = List.of();
     private boolean isInEffect;
 
+    /** Whether the device has another mode and no list, and whether the edits were made for a trunk all the same. */
+    private boolean isOtherMode;
+
+    private boolean hasEnded;
+
     RestrictionEdits(OptionalRestriction restriction) {
         this.restriction = restriction;
     }
@@ -33,6 +38,9 @@ final class RestrictionEdits {
 
     void read(PresentTree device) {
         isInEffect = restriction.isInEffect(device.tree());
+        isOtherMode = !isInEffect
+                && device.tree().readNode(restriction.mode().id()).isPresent()
+                && device.tree().readNode(restriction.list().id()).isEmpty();
     }
 
     /**
@@ -44,15 +52,19 @@ final class RestrictionEdits {
         boolean wasInEffect = isInEffect;
         if (changed.contains(mode())) {
             isInEffect = restriction.isInEffect(changed.after().intended());
+            isOtherMode = false;
         }
         edits.remove(change.lineage().undone());
         Path list = restriction.list().path();
         boolean isOfPerson =
                 changed.contains(list) && !change.change().rendered().test(list);
-        if (!isInEffect || (isOfPerson && !change.lineage().merged().contains(list))) {
+        if (changed.contains(list) || !isOtherMode) {
+            hasEnded = isOtherMode && restriction.isInEffect(changed.after().intended());
+        }
+        if ((!isInEffect && !hasEnded) || (isOfPerson && !change.lineage().merged().contains(list))) {
             edits.clear();
         } else if (isOfPerson
-                && wasInEffect
+                && (wasInEffect || hasEnded)
                 && present != null
                 && !change.lineage().isUndo()) {
             start = edits.isEmpty() ? present : start;
@@ -61,8 +73,11 @@ final class RestrictionEdits {
     }
 
     void requireHarmless(List<Object> result) throws BackendRefusedException {
-        Optional<OptionalRestriction.Objection> objection =
-                edits.isEmpty() ? Optional.empty() : restriction.objection(start, result);
+        Optional<OptionalRestriction.Objection> objection = edits.isEmpty()
+                ? Optional.empty()
+                : hasEnded
+                        ? Optional.of(OptionalRestriction.ENDED).filter(_ -> !result.isEmpty())
+                        : restriction.objection(start, result);
         if (objection.isPresent()) {
             throw new BackendRefusedException("nothing is sent, since at the device "
                     + objection.get().at(restriction.list().path()) + undoAdvice());

@@ -126,7 +126,7 @@ public final class SharedLeafLists {
 
     /** Whether a person's waiting change sets all values of a leaf-list, which ends its sharing. */
     private boolean isWrittenWhole(Path list) {
-        return MergedLists.withoutCancelled(basis.options().changes()).stream()
+        return ListSharing.withoutCancelled(basis.options().changes()).stream()
                 .anyMatch(change -> !change.lineage().merged().contains(list)
                         && !change.change().rendered().test(list)
                         && change.edits().stream().anyMatch(edit -> edit.path().equals(list)));

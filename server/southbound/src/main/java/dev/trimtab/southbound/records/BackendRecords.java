@@ -12,6 +12,7 @@ import java.util.List;
  *
  * @param imports the paths at which all was imported
  * @param partial the entries of which only the keys and the required leaves were
+ * @param unshared the leaf-lists that were shared until a change wrote or deleted them as a whole
  */
 public record BackendRecords(
         DeviceMemory memory,
@@ -19,6 +20,7 @@ public record BackendRecords(
         Deletions deletions,
         ImportedPaths imports,
         ImportedPaths partial,
+        ImportedPaths unshared,
         TrustedDevice trusted,
         Table<String> unsaved) {
     public static final String OLD_HOLDS = "holds/";
@@ -33,6 +35,7 @@ public record BackendRecords(
 
     static final String IMPORTS = FACTS + "#imported/";
     private static final String PARTIAL = FACTS + "#partial/";
+    private static final String UNSHARED = FACTS + "#unshared/";
     static final String SERIALS = FACTS + "#serials/";
     static final String DIFFERENCES = FACTS + "#differences/";
     private static final String UNSAVED = FACTS + "#unsaved/";
@@ -45,6 +48,7 @@ public record BackendRecords(
                 new Deletions(store, backend),
                 new ImportedPaths(store, IMPORTS, backend),
                 new ImportedPaths(store, PARTIAL, backend),
+                new ImportedPaths(store, UNSHARED, backend),
                 new TrustedDevice(store, backend),
                 new Table<>(store, UNSAVED + backend + "#", Codec.TEXT));
     }
@@ -65,6 +69,7 @@ public record BackendRecords(
                 DELETIONS,
                 IMPORTS,
                 PARTIAL,
+                UNSHARED,
                 SERIALS,
                 DIFFERENCES,
                 UNSAVED,

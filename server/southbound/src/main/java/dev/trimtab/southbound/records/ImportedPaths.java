@@ -40,6 +40,15 @@ public final class ImportedPaths {
                 .toList();
     }
 
+    /** The paths that were noted for one revision. */
+    public List<Path> paths(Revision revision) {
+        return table.get(id).stream()
+                .flatMap(Stream::of)
+                .filter(one -> one.revision() == revision.value())
+                .map(one -> Path.parse(one.path()))
+                .toList();
+    }
+
     /** A path that is noted already keeps its earlier revision. */
     public void add(Revision revision, List<Path> paths) {
         update(all -> {

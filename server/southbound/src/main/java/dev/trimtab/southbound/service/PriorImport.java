@@ -20,6 +20,7 @@ import dev.trimtab.southbound.observe.EditObstacles;
 import dev.trimtab.southbound.observe.EditObstacles.Obstacle;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.ResolvedEdit;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,8 @@ final class PriorImport {
             return result(List.of());
         }
         Set<Path> partial = Set.copyOf(device.records().partial().paths());
-        MissingNodes missing = missing(partial);
+        Set<Path> shared = Set.copyOf(device.records().memory().paths(DeviceMemory.Kind.SHARED));
+        MissingNodes missing = missing(partial, shared);
         if (edits.patterns().isEmpty() && !missing.mayConcernDevice()) {
             return result(List.of());
         }
@@ -77,7 +79,7 @@ final class PriorImport {
         List<TargetSnapshot> sent = device.sent();
         judge(found.snapshot(present), sent);
         // What was deleted here and has not left the device yet is no colleague's.
-        MissingNodes.Found shown = (skipped.isEmpty() ? missing : missing(partial)).at(found, sent);
+        MissingNodes.Found shown = (skipped.isEmpty() ? missing : missing(partial, shared)).at(found, sent);
         return result(
                 shown.operations().isEmpty()
                         ? List.of()
@@ -93,8 +95,8 @@ final class PriorImport {
         return new PriorImports.Plan(imports, skipped, remarks);
     }
 
-    private MissingNodes missing(Set<Path> partial) {
-        return new MissingNodes(present, standing().filter(edits::imports).toList(), partial, isAllowed);
+    private MissingNodes missing(Set<Path> partial, Set<Path> shared) {
+        return new MissingNodes(present, standing().filter(edits::imports).toList(), partial, shared, isAllowed);
     }
 
     private Stream<Operation> standing() {

@@ -23,6 +23,8 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.MissingNodes;
 import dev.trimtab.southbound.observe.ResolvedEdit;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,25 +124,29 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
         return all;
     }
 
-    /** By itself such a delete would take only the required leaves from an entry that stays. */
+    /** By itself such a delete would take only some values from an entry that stays. */
     private Predicate<Operation> deletesOfPartialEntries(Principal principal, List<Operation> operations) {
         Set<Operation> found = Sets.newIdentityHashSet();
         operations.stream()
                 .filter(Operation.Delete.class::isInstance)
                 .collect(Collectors.groupingBy(Operation::target))
-                .forEach((target, deletes) -> {
-                    Set<Path> partial = device(target)
-                            .map(device -> Set.copyOf(device.records().partial().paths()))
-                            .orElse(Set.of());
-                    if (!partial.isEmpty()) {
-                        reads.find(principal, Action.READ, target).stream()
-                                .flatMap(reader ->
-                                        ResolvedEdit.all(deletes, reader.view().snapshot()).stream())
-                                .filter(edit -> partial.contains(edit.at().path()))
-                                .forEach(edit -> found.add(edit.operation()));
-                    }
-                });
+                .forEach((target, deletes) -> device(target)
+                        .flatMap(device -> reads.find(principal, Action.READ, target)
+                                .map(reader -> ofPartialEntries(deletes, device.records(), reader.view().snapshot())))
+                        .ifPresent(found::addAll));
         return found::contains;
+    }
+
+    private static List<Operation> ofPartialEntries(
+            List<Operation> deletes, BackendRecords records, TargetSnapshot present) {
+        Set<Path> partial = Set.copyOf(records.partial().paths());
+        List<Path> shared = records.memory().paths(DeviceMemory.Kind.SHARED);
+        return ResolvedEdit.all(partial.isEmpty() && shared.isEmpty() ? List.of() : deletes, present).stream()
+                .filter(edit -> Nodes.isEntity(edit.at()) && present.read(edit.at().id()).isPresent())
+                .filter(edit -> partial.contains(edit.at().path())
+                        || shared.stream().anyMatch(edit.at().path()::contains))
+                .map(ResolvedEdit::operation)
+                .toList();
     }
 
     /** The imports that could help some refused operations. A device that cannot be read has none. */

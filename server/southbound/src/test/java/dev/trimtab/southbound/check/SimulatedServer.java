@@ -323,7 +323,7 @@ final class SimulatedServer {
                         Configurations.TARGET,
                         Path.parse("/box/rule[name=b]"),
                         new ListPosition(ListPosition.Insert.FIRST, "")));
-        var missing = new MissingNodes(now(), edits, Set.of(), _ -> true);
+        var missing = new MissingNodes(now(), edits, Set.of(), Set.of(), _ -> true);
         try {
             MissingNodes.Found found =
                     missing.at(discover(), runner.state().sent().snapshots());

@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.node.ListEntries;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
@@ -30,6 +31,8 @@ import dev.trimtab.model.Violation;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -80,15 +83,25 @@ public record ModelWrites(
         ModelRequest request = request(ctx, principal, Verb.DELETE);
         refuseEmptyKey(ctx, request);
         WriteOptions options = options(ctx);
+        List<Operation> delete = List.of(new Operation.Delete(request.target(), request.path()));
         if (!request.path().isRoot() && !changes.isKeyUsed(principal, options)) {
             try {
                 request.visible().require(request.path(), Content.CONFIG);
             } catch (FailureException e) {
-                throw offeringImport(principal, List.of(new Operation.Delete(request.target(), request.path())), e);
+                throw offeringImport(principal, delete, e);
+            }
+            // A tag is about the configuration as the client has read it.
+            boolean isConditional = ctx.header(TagList.IF_MATCH) != null || ctx.header(TagList.IF_NONE_MATCH) != null;
+            Optional<CommitResult> whole = isConditional || request.isOtherVersion()
+                    ? Optional.empty()
+                    : TransactionWrites.deleteAfterImport(
+                            changes, new Changes.Request(principal, delete, Map.of(), options));
+            if (whole.isPresent()) {
+                changes.answer(ctx, principal, whole.get(), options, 200);
+                return;
             }
         }
-        Operation operation = new Operation.Delete(request.target(), request.path());
-        change(ctx, principal, request, List.of(operation), Created.NEVER, options);
+        change(ctx, principal, request, delete, Created.NEVER, options);
     }
 
     /** A client that puts an empty key into the URL of an entry does not mean the whole list. */

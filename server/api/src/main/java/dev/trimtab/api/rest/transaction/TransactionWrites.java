@@ -200,6 +200,16 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         throw refusal(request, MALFORMED, List.of());
     }
 
+    /** Commits the delete of a partly imported entry after the import of its rest. Empty for any other delete, which is not committed. */
+    public static Optional<CommitResult> deleteAfterImport(Changes changes, Changes.Request delete) {
+        return Optional.of(changes.importFirst()
+                        .imports()
+                        .of(delete.principal(), new SmallEdits(delete.operations(), _ -> false))
+                        .imports())
+                .filter(needed -> !needed.isEmpty())
+                .map(needed -> commit(changes, delete, delete.operations(), needed, delete.options().dryRun()).result());
+    }
+
     private static ImportFirst.Tried commit(
             Changes changes,
             Changes.Request change,
