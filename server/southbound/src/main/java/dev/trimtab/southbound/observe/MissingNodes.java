@@ -68,7 +68,11 @@ public final class MissingNodes {
      * @param isAllowed selects the places that may be imported
      */
     public MissingNodes(
-            TargetSnapshot present, List<Operation> operations, Set<Path> partial, Set<Path> shared, Predicate<Path> isAllowed) {
+            TargetSnapshot present,
+            List<Operation> operations,
+            Set<Path> partial,
+            Set<Path> shared,
+            Predicate<Path> isAllowed) {
         this.present = present;
         this.partial = partial;
         this.shared = shared;

@@ -82,7 +82,7 @@ public final class MergedLists {
     }
 
     void read(PresentTree present, DeviceReads reads) {
-        restrictions.values().forEach(one -> one.read(present));
+        restrictions.values().forEach(one -> one.read(present, intended));
         lists.forEach((path, at) -> {
             NormalizedNode node = present.tree().readNode(at.id()).orElse(null);
             boolean isHidden = !reads.isUnderstood(present)

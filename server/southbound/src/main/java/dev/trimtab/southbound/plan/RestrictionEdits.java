@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -23,9 +24,7 @@ final class RestrictionEdits {
     private List<Object> start = List.of();
     private boolean isInEffect;
 
-    /** Whether the device has another mode and no list, and whether the edits were made for a trunk all the same. */
-    private boolean isOtherMode;
-
+    /** Whether the configuration has a trunk, and the device has another mode. */
     private boolean hasEnded;
 
     RestrictionEdits(OptionalRestriction restriction) {
@@ -36,11 +35,10 @@ final class RestrictionEdits {
         return restriction.mode().path();
     }
 
-    void read(PresentTree device) {
+    void read(PresentTree device, TargetSnapshot intended) {
         isInEffect = restriction.isInEffect(device.tree());
-        isOtherMode = !isInEffect
-                && device.tree().readNode(restriction.mode().id()).isPresent()
-                && device.tree().readNode(restriction.list().id()).isEmpty();
+        hasEnded = restriction.hasEnded(intended.intended(), device.tree())
+                && device.tree().readNode(restriction.mode().id()).isPresent();
     }
 
     /**
@@ -52,16 +50,14 @@ final class RestrictionEdits {
         boolean wasInEffect = isInEffect;
         if (changed.contains(mode())) {
             isInEffect = restriction.isInEffect(changed.after().intended());
-            isOtherMode = false;
+            hasEnded = false;
         }
         edits.remove(change.lineage().undone());
         Path list = restriction.list().path();
         boolean isOfPerson =
                 changed.contains(list) && !change.change().rendered().test(list);
-        if (changed.contains(list) || !isOtherMode) {
-            hasEnded = isOtherMode && restriction.isInEffect(changed.after().intended());
-        }
-        if ((!isInEffect && !hasEnded) || (isOfPerson && !change.lineage().merged().contains(list))) {
+        if ((!isInEffect && !hasEnded)
+                || (isOfPerson && !change.lineage().merged().contains(list))) {
             edits.clear();
         } else if (isOfPerson
                 && (wasInEffect || hasEnded)

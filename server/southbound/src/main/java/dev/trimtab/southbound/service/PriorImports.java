@@ -132,7 +132,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
                 .collect(Collectors.groupingBy(Operation::target))
                 .forEach((target, deletes) -> device(target)
                         .flatMap(device -> reads.find(principal, Action.READ, target)
-                                .map(reader -> ofPartialEntries(deletes, device.records(), reader.view().snapshot())))
+                                .map(reader -> ofPartialEntries(
+                                        deletes, device.records(), reader.view().snapshot())))
                         .ifPresent(found::addAll));
         return found::contains;
     }
@@ -142,7 +143,8 @@ public record PriorImports(Backends backends, ReadService reads, TransactionServ
         Set<Path> partial = Set.copyOf(records.partial().paths());
         List<Path> shared = records.memory().paths(DeviceMemory.Kind.SHARED);
         return ResolvedEdit.all(partial.isEmpty() && shared.isEmpty() ? List.of() : deletes, present).stream()
-                .filter(edit -> Nodes.isEntity(edit.at()) && present.read(edit.at().id()).isPresent())
+                .filter(edit -> Nodes.isEntity(edit.at())
+                        && present.read(edit.at().id()).isPresent())
                 .filter(edit -> partial.contains(edit.at().path())
                         || shared.stream().anyMatch(edit.at().path()::contains))
                 .map(ResolvedEdit::operation)

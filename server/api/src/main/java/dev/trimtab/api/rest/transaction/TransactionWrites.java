@@ -207,7 +207,13 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
                         .of(delete.principal(), new SmallEdits(delete.operations(), _ -> false))
                         .imports())
                 .filter(needed -> !needed.isEmpty())
-                .map(needed -> commit(changes, delete, delete.operations(), needed, delete.options().dryRun()).result());
+                .map(needed -> commit(
+                                changes,
+                                delete,
+                                delete.operations(),
+                                needed,
+                                delete.options().dryRun())
+                        .result());
     }
 
     private static ImportFirst.Tried commit(
