@@ -70,7 +70,7 @@ public record UncountedWrites(DeviceReads reads, DeviceMemory memory) {
     private static boolean areSame(PresentTree before, PresentTree now, Instance at) {
         Optional<NormalizedNode> one = before.tree().readNode(at.id());
         Optional<NormalizedNode> other = now.tree().readNode(at.id());
-        return one.isPresent() && other.isPresent() && Nodes.isValue(at.schema())
+        return (one.isPresent() && other.isPresent() && Nodes.isValue(at.schema()))
                 ? Meanings.areSame(at.schema(), one.get(), other.get())
                 : UserOrder.isSame(one.orElse(null), other.orElse(null));
     }

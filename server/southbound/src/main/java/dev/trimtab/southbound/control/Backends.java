@@ -123,7 +123,8 @@ public interface Backends extends AnswerSource {
         List<BackendController> streaming =
                 of(target).stream().filter(one -> one.stream().isCurrent()).toList();
         boolean isSampled = streaming.stream()
-                .anyMatch(one -> one.connection().telemetry().interval().isPositive());
+                .anyMatch(one -> one.connection().telemetry().interval().isPositive()
+ || (one.isDevice() && one.stream().repeatsValues()));
         return isSampled || (streaming.isEmpty() && !polled.isAsked())
                 ? FreshState.NONE
                 : present.get().map(view -> FreshState.reported(view, polled)).orElse(FreshState.NONE);

@@ -72,7 +72,7 @@ public final class PresentTree {
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */
     public static PresentTree of(LoadedModel model, List<Reading> readings, @Nullable NormalizedNode intended) {
-        return of(model, readings, Stream.ofNullable(intended).toList(), false);
+        return of(model, readings, intended == null ? List.of() : List.of(intended), false);
     }
 
     /** @param ours the roots of some configurations. What means the same as in one of them gets its spelling, and the last one wins */

@@ -43,9 +43,8 @@ public record ResolvedEdit(Operation operation, Instance at, TargetSnapshot writ
                 || (operation instanceof Operation.Values && at.schema().kind() != SchemaNode.Kind.LEAF_LIST)) {
             return Optional.empty();
         }
-        List<Backend.Reading> value = Stream.ofNullable(operation.value())
-                .map(one -> new Backend.Reading(at.path(), one))
-                .toList();
+        Value given = operation.value();
+        List<Backend.Reading> value = given == null ? List.of() : List.of(new Backend.Reading(at.path(), given));
         PresentTree written = PresentTree.of(configuration.model(), value, configuration.root());
         return Optional.of(new ResolvedEdit(operation, at, Nodes.with(configuration, written.tree())));
     }

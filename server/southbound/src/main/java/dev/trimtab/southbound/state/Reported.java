@@ -218,6 +218,9 @@ final class Reported implements ReportListener {
         }
         TreeEdits.put(now, model, leaf, value);
         String gone = deleted.isEmpty() ? null : deleted.remove(leaf.path());
+        if (old != null && old.body().equals(value.body()) && !leaf.schema().isKey()) {
+            stream.repeated(this);
+        }
         if (!(value.body() instanceof Number)) {
             String before =
                     old != null && !old.body().equals(value.body()) ? JsonWriter.text(leaf.schema(), old) : gone;

@@ -18,6 +18,9 @@ public final class StateStream {
     private final Deque<Transition> transitions = new ArrayDeque<>();
     private volatile @Nullable Reported synced;
 
+    /** The subscription that has repeated a value after it had sent all state. */
+    private volatile @Nullable Reported repeating;
+
     /** One change of a leaf of state; {@code after} is empty if the leaf was deleted. */
     public record Transition(Instant time, Path leaf, String before, String after) {}
 
@@ -33,6 +36,19 @@ public final class StateStream {
         }
         subscription.flush();
         return !subscription.hasEnded();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each subscription is one object
+    void repeated(Reported subscription) {
+        if (synced == subscription) {
+            repeating = subscription;
+        }
+    }
+
+    /** Whether the backend repeats unchanged values. A device that may choose then samples, and its newest values may be old. */
+    @SuppressWarnings("ReferenceEquality") // each subscription is one object
+    public boolean repeatsValues() {
+        return synced != null && synced == repeating;
     }
 
     /** The values are JSON. */

@@ -31,6 +31,7 @@ class ReportedTest {
 
     private final TestServer server = new TestServer(MODELS);
     private final Shares budget = new Shares("leaves", 128);
+    private final StateStream stream = new StateStream();
     private final Telemetry telemetry =
             new Telemetry(new InitialSync(Duration.ZERO), 1000, budget, new Pacer(1, Duration.ZERO), _ -> {});
 
@@ -53,6 +54,21 @@ class ReportedTest {
         assertThat(budget.used()).isEqualTo(3);
     }
 
+    @Test
+    void streamThatRepeatsAValueAfterItsSynchronisationIsKnownForThat() {
+        Reported reported = report("a", 1);
+        List<Reading> sample = List.of(new Reading(Path.parse("/bulb[n=0]/watts"), new Value.Uint(60)));
+        reported.synced();
+
+        reported.told(List.of(), sample);
+        assertThat(stream.repeatsValues()).isFalse();
+        reported.told(List.of(), sample);
+        assertThat(stream.repeatsValues()).isTrue();
+
+        report("a", 1).synced();
+        assertThat(stream.repeatsValues()).isFalse();
+    }
+
     private Reported report(String target, int leaves) {
         var reported = new Reported(
                 BackendId.of(new TargetId(target)),
@@ -60,7 +76,7 @@ class ReportedTest {
                 server.targets(),
                 Clock.systemUTC(),
                 telemetry,
-                new StateStream());
+                stream);
         reported.told(
                 List.of(),
                 IntStream.range(0, leaves)

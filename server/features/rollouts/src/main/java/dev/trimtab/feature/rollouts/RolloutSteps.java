@@ -571,7 +571,8 @@ public final class RolloutSteps {
             throw new ProblemException(Problem.standard(
                     "communication",
                     502,
-                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
+                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"
+ + (rollout.kind() == null ? "" : ". 'trimtab drift TARGET --correct' sends the undo again")));
         }
     }
 

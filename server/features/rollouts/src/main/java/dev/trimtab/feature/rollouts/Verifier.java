@@ -139,6 +139,9 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                 && unasked.has(Verdict.UNKNOWN)) {
             return Finding.OPEN;
         }
+        if (!unasked.has(Verdict.LOST)) {
+            reader.lostChanges(changes);
+        }
         var whole = new Comparison(
                 baseline, reader.logins(baseline.logins(), Occasion.COMPARISON).snapshot(), gate, changes);
         Finding finding =

@@ -11,6 +11,8 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -47,6 +49,43 @@ public record Changes(Map<String, List<Edit>> byTarget) {
 
     boolean deletes(String target, Path entry) {
         return at(target).stream().anyMatch(edit -> edit instanceof Edit.Delete && covers(edit.path(), entry));
+    }
+
+    /** Whether some drift takes one of its edits back. In a list, others may have values of their own beside ours. */
+    boolean isRevertedBy(String target, Edit drift) {
+        return at(target).stream()
+                .filter(edit -> covers(edit.path(), drift.path()) || covers(drift.path(), edit.path()))
+                .anyMatch(edit -> edit instanceof Edit.Put put
+                        ? drift instanceof Edit.Put
+                                && (!put.json().startsWith("[") || Objects.equals(drift.before(), put.before()))
+                        : drift instanceof Edit.Delete && drift.path().equals(edit.path()));
+    }
+
+    /** Whether it sets the leaf {@code enabled} to false in or around an entry, or takes the port of a LAG member away. */
+    boolean switchesOff(String target, Path entry) {
+        return disables(target, entry)
+                || portOfMember(entry)
+                        .filter(port -> disables(target, port)
+                                || deletes(target, port)
+                                || touches(target, port.child("ethernet").child("config").child("aggregate-id")))
+                        .isPresent();
+    }
+
+    private boolean disables(String target, Path entry) {
+        return at(target).stream()
+                .filter(edit -> edit instanceof Edit.Put put && put.json().equals("false"))
+                .map(Edit::path)
+                .filter(leaf -> name(leaf.elements().getLast()).equals("enabled"))
+                .map(Path::parent)
+                .map(node -> !node.isRoot() && name(node.elements().getLast()).equals("config") ? node.parent() : node)
+                .anyMatch(node -> !node.isRoot() && covers(node, entry));
+    }
+
+    private static Optional<Path> portOfMember(Path entry) {
+        return Optional.of(entry.elements())
+                .filter(all -> !all.isEmpty() && name(all.getFirst()).equals("lacp"))
+                .map(all -> all.getLast().keys().get("interface"))
+                .map(port -> Path.of(new PathElement("interfaces"), new PathElement("interface", Map.of("name", port))));
     }
 
     boolean creates(String target, Path entry) {

@@ -154,6 +154,7 @@ public final class Comparison {
         }
         // A port that a device switches off as a side effect is a loss.
         if (Snapshot.SUSPENDED.equals(item)
+                || (check.kind() != Kind.LOGIN && changes.switchesOff(target, path))
                 || entriesAround(target, path, Tone.UNUSED::equals).anyMatch(entry -> changes.touches(target, entry))) {
             return Verdict.SWITCHED_OFF;
         }

@@ -43,6 +43,7 @@ public final class HealthReader {
     private static final int ASKED_AT_ONCE = 50;
     private static final int REASON_MAX = 400;
     private static final Item WORKS = new Item("works", Tone.GOOD);
+    private static final Item LOST_CHANGE = new Item("no longer on the device", Tone.BAD);
 
     private final Sources sources;
     private final Map<String, Map<String, Check>> targets = new TreeMap<>();
@@ -188,6 +189,26 @@ public final class HealthReader {
                 access(target, HealthGate.WRITE, "Right to write", right);
             }
         }
+    }
+
+    /** Notes where devices no longer have some changes. Their state then says nothing of those. Blocks. */
+    public HealthReader lostChanges(Changes changes) {
+        List<TargetId> devices = changes.byTarget().keySet().stream()
+                .map(TargetId::new)
+                .filter(target -> sources.backends.of(target).stream().allMatch(BackendController::isDevice))
+                .toList();
+        ask(devices, sources.backends::drift).forEach((target, checked) -> {
+            Map<String, Item> lost = new LinkedHashMap<>();
+            checked.stream()
+                    .flatMap(one -> one.drift().stream())
+                    .flatMap(drift -> drift.edits().stream())
+                    .filter(drift -> changes.isRevertedBy(target.value(), drift))
+                    .forEach(drift -> lost.put(drift.path().toString(), LOST_CHANGE));
+            if (!lost.isEmpty()) {
+                checks(target.value()).put("change", new Check(Kind.FAULTS, "The change", "drift", "", lost));
+            }
+        });
+        return this;
     }
 
     /** Takes the present connections to some targets for their logins, which costs no time. */

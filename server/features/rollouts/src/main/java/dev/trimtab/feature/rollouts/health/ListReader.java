@@ -74,8 +74,23 @@ final class ListReader {
 
     private void add(WatchedList list, TargetView view, Reading way) {
         Map<String, Item> items = list.items(view, flaps);
+        if (way == Reading.ANSWER && items.values().stream().anyMatch(ListReader::hasReturned)) {
+            Map<String, Item> streamed = inquiries
+                    .state(target, Reading.REPORT, List.of(list.node))
+                    .of(list.node)
+                    .map(present -> list.items(present, Flaps.NONE))
+                    .orElse(Map.of());
+            items.replaceAll((entry, item) -> (hasReturned(item)
+                            && streamed.getOrDefault(entry, item).tone() == Tone.BAD)
+                    ? Snapshot.DISPUTED
+                    : item);
+        }
         Reading from = reported(items) > 0 ? way : null;
         checks.put(list, new Check(list.kind, list.title, "", list.path, items, from, isDevice));
+    }
+
+    private static boolean hasReturned(Item item) {
+        return item.works() && item.falls() == 1;
     }
 
     /** An entry may be switched off, or count no sessions, by its configuration alone. */

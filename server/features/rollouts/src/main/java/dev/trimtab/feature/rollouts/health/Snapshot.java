@@ -27,6 +27,9 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
     /** No rule of the hint fits the entry's state. */
     static final Item UNCLEAR = new Item("not known", Tone.WAITING);
 
+    /** A device may answer requests from a cache. */
+    static final Item DISPUTED = new Item("works by its answer, and not by its stream", Tone.WAITING);
+
     static final String THROTTLED = "its state, because the device limits our calls";
 
     /** What a check looks at. */

@@ -2,17 +2,21 @@ package dev.trimtab.feature.rollouts.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
 import dev.trimtab.feature.rollouts.health.Verification.Difference;
 import dev.trimtab.feature.rollouts.health.Verification.Verdict;
+import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -53,6 +57,30 @@ class ComparisonTest {
         assertThat(verdicts(phones(0, 0), phones(2, 0))).containsExactly(Verdict.TOLERATED, Verdict.TOLERATED);
         assertThat(verdicts(phones(0, 0), phones(3, 0))).hasSize(3).containsOnly(Verdict.LOST);
         assertThat(verdicts(phones(0, 0), phones(0, 1))).containsExactly(Verdict.LOST);
+    }
+
+    @Test
+    void whatAChangeDisablesAndTheLagMemberOfItsPortAreNoLoss() {
+        String member = "/lacp/interfaces/interface[name=lag]/members/member[interface=%s]";
+        String peer = "/bfd/interfaces/interface[id=%s]/peers/peer[id=1]";
+        List<String> entries =
+                List.of(member.formatted("e1"), member.formatted("e2"), peer.formatted("e1"), peer.formatted("e2"));
+        var changes = new Changes(Map.of(
+                "t",
+                Stream.of("/interfaces/interface[name=e1]", "/bfd/interfaces/interface[id=e2]")
+                        .<Edit>map(entry -> new Edit.Put(Path.parse(entry + "/config/enabled"), "false", "true"))
+                        .toList()));
+
+        var comparison = new Comparison(
+                of(Kind.ENTRIES, Maps.toMap(entries, _ -> GOOD), Map.of()),
+                of(Kind.ENTRIES, Maps.toMap(entries, _ -> BAD), Map.of()),
+                new HealthGate(Duration.ZERO, "", List.of(), 10),
+                changes);
+
+        assertThat(comparison.differences())
+                .filteredOn(one -> one.verdict() == Verdict.LOST)
+                .extracting(Difference::path)
+                .containsExactly(member.formatted("e2"), peer.formatted("e1"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.rollouts.VerificationDto;
@@ -42,6 +43,10 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
                 answered = Instant.now();
             } catch (NoAnswerException e) {
                 if (Instant.now().isAfter(answered.plus(SILENCE_MAX))) {
+                    throw e;
+                }
+            } catch (RefusedException e) { // a server that starts answers with 503
+                if (e.problem().status() != 503 || Instant.now().isAfter(answered.plus(SILENCE_MAX))) {
                     throw e;
                 }
             } catch (InterruptedException _) {

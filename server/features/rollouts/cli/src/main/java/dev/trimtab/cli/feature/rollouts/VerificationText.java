@@ -16,7 +16,7 @@ final class VerificationText {
     private static final int DIFFERENCES_MAX = 30;
     private static final Map<String, String> OUTCOMES = Map.of(
             "passed", "passed: all that was watched still works",
-            "failed", "failed",
+            "failed", "failed, and the change is not known to be undone",
             "recovered", "undone, and recovered: all that was watched works again",
             "not-recovered", "undone, and not recovered: see what is still broken");
 
@@ -61,8 +61,12 @@ final class VerificationText {
     }
 
     private static String outcome(VerificationDto result) {
-        return result.outcome().equals("passed") && !result.blindSpotsOrEmpty().isEmpty()
-                ? "passed, but " + String.join(", and ", result.blindSpotsOrEmpty())
+        boolean hasPassed = result.outcome().equals("passed");
+        if (hasPassed && !result.blindSpotsOrEmpty().isEmpty()) {
+            return "passed, but " + String.join(", and ", result.blindSpotsOrEmpty());
+        }
+        return hasPassed && !result.differences().isEmpty()
+                ? "passed: all that was watched still works, but for the differences above"
                 : OUTCOMES.getOrDefault(result.outcome(), result.outcome());
     }
 
