@@ -124,7 +124,7 @@ public interface Backends extends AnswerSource {
                 of(target).stream().filter(one -> one.stream().isCurrent()).toList();
         boolean isSampled = streaming.stream()
                 .anyMatch(one -> one.connection().telemetry().interval().isPositive()
- || (one.isDevice() && one.stream().repeatsValues()));
+                        || (one.isDevice() && one.stream().repeatsValues()));
         return isSampled || (streaming.isEmpty() && !polled.isAsked())
                 ? FreshState.NONE
                 : present.get().map(view -> FreshState.reported(view, polled)).orElse(FreshState.NONE);

@@ -572,7 +572,9 @@ public final class RolloutSteps {
                     "communication",
                     502,
                     "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"
- + (rollout.kind() == null ? "" : ". 'trimtab drift TARGET --correct' sends the undo again")));
+                            + (rollout.kind() == null
+                                    ? ""
+                                    : ". 'trimtab drift TARGET --correct' sends the undo again")));
         }
     }
 

@@ -67,7 +67,9 @@ public record Changes(Map<String, List<Edit>> byTarget) {
                 || portOfMember(entry)
                         .filter(port -> disables(target, port)
                                 || deletes(target, port)
-                                || touches(target, port.child("ethernet").child("config").child("aggregate-id")))
+                                || touches(
+                                        target,
+                                        port.child("ethernet").child("config").child("aggregate-id")))
                         .isPresent();
     }
 
@@ -85,7 +87,8 @@ public record Changes(Map<String, List<Edit>> byTarget) {
         return Optional.of(entry.elements())
                 .filter(all -> !all.isEmpty() && name(all.getFirst()).equals("lacp"))
                 .map(all -> all.getLast().keys().get("interface"))
-                .map(port -> Path.of(new PathElement("interfaces"), new PathElement("interface", Map.of("name", port))));
+                .map(port ->
+                        Path.of(new PathElement("interfaces"), new PathElement("interface", Map.of("name", port))));
     }
 
     boolean creates(String target, Path entry) {

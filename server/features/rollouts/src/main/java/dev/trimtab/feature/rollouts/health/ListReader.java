@@ -80,10 +80,10 @@ final class ListReader {
                     .of(list.node)
                     .map(present -> list.items(present, Flaps.NONE))
                     .orElse(Map.of());
-            items.replaceAll((entry, item) -> (hasReturned(item)
-                            && streamed.getOrDefault(entry, item).tone() == Tone.BAD)
-                    ? Snapshot.DISPUTED
-                    : item);
+            items.replaceAll((entry, item) ->
+                    (hasReturned(item) && streamed.getOrDefault(entry, item).tone() == Tone.BAD)
+                            ? Snapshot.DISPUTED
+                            : item);
         }
         Reading from = reported(items) > 0 ? way : null;
         checks.put(list, new Check(list.kind, list.title, "", list.path, items, from, isDevice));
