@@ -247,8 +247,11 @@ class RespelledEditsTest {
     void deleteOfAPortTakesTheVlansThatWereNotImportedAndItsUndoBringsThemBack() {
         applied("add", VLANS, "'value': 30");
 
-        JsonNode deleted =
-                requireApplied(send("DELETE", "/router/v1.0.x/" + target + "/interfaces/interface/trunk", ""));
+        String port = "/router/v1.0.x/" + target + "/interfaces/interface/trunk";
+        assertThat(send("DELETE", port + "?dry-run=true", "").toString())
+                .contains("is imported first")
+                .doesNotContain("still on the device");
+        JsonNode deleted = requireApplied(send("DELETE", port, ""));
         assertThat(onDevice().toString()).doesNotContain("100..110");
 
         undo(deleted);

@@ -21,7 +21,8 @@ public record OptionalRestriction(Instance list, Instance mode) {
 
     /** For a port that is configured as a trunk, and is none at its device. */
     public static final Objection ENDED = new Objection(
-            "the port is no longer a trunk", "To make it one again, set the whole list and correct the drift");
+            "the port is no longer a trunk",
+            "To make it one again, import the port, and then replace its VLAN settings");
 
     private static final String LIST = "trunk-vlans";
     private static final String MODE = "interface-mode";

@@ -124,10 +124,17 @@ public interface Backends extends AnswerSource {
                 of(target).stream().filter(one -> one.stream().isCurrent()).toList();
         boolean isSampled = streaming.stream()
                 .anyMatch(one -> one.connection().telemetry().interval().isPositive()
-                        || (one.isDevice() && one.stream().repeatsValues()));
+                        || (one.isDevice() && one.stream().mayBeSampled()));
         return isSampled || (streaming.isEmpty() && !polled.isAsked())
                 ? FreshState.NONE
                 : present.get().map(view -> FreshState.reported(view, polled)).orElse(FreshState.NONE);
+    }
+
+    /** Whether each of its backends has a synchronised stream, of which no samples were requested. */
+    default boolean isStreaming(TargetId target) {
+        return of(target).stream()
+                .allMatch(one -> one.stream().isCurrent()
+                        && !one.connection().telemetry().interval().isPositive());
     }
 
     /** The changes of state that a target's backends have reported after a time; those of each backend in their order. */

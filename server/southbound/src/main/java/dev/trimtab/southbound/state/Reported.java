@@ -22,6 +22,8 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -57,6 +59,7 @@ final class Reported implements ReportListener {
     private final Telemetry telemetry;
     private final Shares.Lease room;
     private final StateStream stream;
+    private final Instant begun;
 
     /** The leaves that the present report has deleted, with their values. A poll deletes all, and tells most of them again. */
     private final Map<Path, String> deleted = new HashMap<>();
@@ -83,6 +86,7 @@ final class Reported implements ReportListener {
         this.model = model;
         this.targets = targets;
         this.clock = clock;
+        this.begun = clock.instant();
         this.tree = model.newOperationalTree();
     }
 
@@ -113,6 +117,10 @@ final class Reported implements ReportListener {
     @Override
     public void synced() {
         stream.synced(this);
+    }
+
+    Duration age() {
+        return Duration.between(begun, clock.instant());
     }
 
     synchronized boolean hasEnded() {

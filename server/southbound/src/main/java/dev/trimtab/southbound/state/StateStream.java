@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.state;
 
 import dev.trimtab.model.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Knows whether one backend's reported state is current, and keeps its latest transitions. It outlasts sessions. Thread-safe. */
 public final class StateStream {
     private static final int TRANSITIONS_MAX = 500;
+    private static final Duration SAMPLE_INTERVAL_MAX = Duration.ofMinutes(5);
 
     /** A state is a word. Counters and times have digits, and would push the states out. */
     private static final Pattern WORD = Pattern.compile("\\D{1,100}");
@@ -45,10 +47,12 @@ public final class StateStream {
         }
     }
 
-    /** Whether the backend repeats unchanged values. A device that may choose then samples, and its newest values may be old. */
+    /** Whether the newest values may be old. A device chooses whether it samples, and shows that only by repeating a value. */
     @SuppressWarnings("ReferenceEquality") // each subscription is one object
-    public boolean repeatsValues() {
-        return synced != null && synced == repeating;
+    public boolean mayBeSampled() {
+        Reported subscription = synced;
+        return subscription != null
+                && (subscription == repeating || subscription.age().compareTo(SAMPLE_INTERVAL_MAX) < 0);
     }
 
     /** The values are JSON. */

@@ -13,8 +13,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend.Reading;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +34,8 @@ class ReportedTest {
     private final StateStream stream = new StateStream();
     private final Telemetry telemetry =
             new Telemetry(new InitialSync(Duration.ZERO), 1000, budget, new Pacer(1, Duration.ZERO), _ -> {});
+
+    private Instant now = Instant.EPOCH;
 
     @AfterEach
     void stop() {
@@ -55,18 +57,18 @@ class ReportedTest {
     }
 
     @Test
-    void streamThatRepeatsAValueAfterItsSynchronisationIsKnownForThat() {
+    void streamMayBeSampledUntilItHasLastedWithoutRepeatingAValue() {
         Reported reported = report("a", 1);
         List<Reading> sample = List.of(new Reading(Path.parse("/bulb[n=0]/watts"), new Value.Uint(60)));
         reported.synced();
+        assertThat(stream.mayBeSampled()).isTrue();
+
+        now = now.plus(Duration.ofHours(1));
+        reported.told(List.of(), sample);
+        assertThat(stream.mayBeSampled()).isFalse();
 
         reported.told(List.of(), sample);
-        assertThat(stream.repeatsValues()).isFalse();
-        reported.told(List.of(), sample);
-        assertThat(stream.repeatsValues()).isTrue();
-
-        report("a", 1).synced();
-        assertThat(stream.repeatsValues()).isFalse();
+        assertThat(stream.mayBeSampled()).isTrue();
     }
 
     private Reported report(String target, int leaves) {
@@ -74,7 +76,7 @@ class ReportedTest {
                 BackendId.of(new TargetId(target)),
                 MODELS.require(new ModelId("meter", "1.0.0")).model(),
                 server.targets(),
-                Clock.systemUTC(),
+                () -> now,
                 telemetry,
                 stream);
         reported.told(

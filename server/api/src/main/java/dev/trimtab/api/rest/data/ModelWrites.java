@@ -32,7 +32,6 @@ import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -92,12 +91,10 @@ public record ModelWrites(
             }
             // A tag is about the configuration as the client has read it.
             boolean isConditional = ctx.header(TagList.IF_MATCH) != null || ctx.header(TagList.IF_NONE_MATCH) != null;
-            Optional<CommitResult> whole = isConditional || request.isOtherVersion()
-                    ? Optional.empty()
-                    : TransactionWrites.deleteAfterImport(
-                            changes, new Changes.Request(principal, delete, Map.of(), options));
-            if (whole.isPresent()) {
-                changes.answer(ctx, principal, whole.get(), options, 200);
+            if (!isConditional
+                    && !request.isOtherVersion()
+                    && TransactionWrites.deletesAfterImport(
+                            ctx, changes, new Changes.Request(principal, delete, Map.of(), options))) {
                 return;
             }
         }

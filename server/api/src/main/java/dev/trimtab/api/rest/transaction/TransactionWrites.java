@@ -200,20 +200,19 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         throw refusal(request, MALFORMED, List.of());
     }
 
-    /** Commits the delete of a partly imported entry after the import of its rest. Empty for any other delete, which is not committed. */
-    public static Optional<CommitResult> deleteAfterImport(Changes changes, Changes.Request delete) {
-        return Optional.of(changes.importFirst()
-                        .imports()
-                        .of(delete.principal(), new SmallEdits(delete.operations(), _ -> false))
-                        .imports())
-                .filter(needed -> !needed.isEmpty())
-                .map(needed -> commit(
-                                changes,
-                                delete,
-                                delete.operations(),
-                                needed,
-                                delete.options().dryRun())
-                        .result());
+    /** Deletes a partly imported entry after the import of its rest, and answers. Does nothing, and returns false, for any other delete. */
+    public static boolean deletesAfterImport(Context ctx, Changes changes, Changes.Request delete) {
+        List<PriorImports.Import> needed = changes.importFirst()
+                .imports()
+                .of(delete.principal(), new SmallEdits(delete.operations(), _ -> false))
+                .imports();
+        if (needed.isEmpty()) {
+            return false;
+        }
+        WriteOptions options = delete.options();
+        ImportFirst.Tried made = commit(changes, delete, delete.operations(), needed, options.dryRun());
+        Changes.send(ctx, changes.outcome(ctx, delete.principal(), made, options, 200, options.dryRun()));
+        return true;
     }
 
     private static ImportFirst.Tried commit(

@@ -136,9 +136,11 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                 .filter(name -> !name.startsWith("/")
                         && !name.equals(HealthGate.LOGIN)
                         && !name.equals(HealthGate.WRITE)
+                        && !name.equals(HealthGate.DRIFT)
                         && !subjects.verifications.isFault(name))
-                .map(name -> "the expected loss '" + name
-                        + "' is no path, no type of alarm, no compliance rule, and neither 'login' nor 'write'");
+                .map(
+                        name -> "the expected loss '" + name
+                                + "' is no path, no type of alarm, no compliance rule, and none of 'login', 'write' and 'drift'");
     }
 
     private static FailureException refusal(String reason) {

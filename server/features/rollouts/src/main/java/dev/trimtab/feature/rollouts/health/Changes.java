@@ -11,7 +11,6 @@ import dev.trimtab.southbound.records.LoggedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,22 +42,12 @@ public record Changes(Map<String, List<Edit>> byTarget) {
         return new Changes(all);
     }
 
-    private List<Edit> at(String target) {
+    List<Edit> at(String target) {
         return byTarget.getOrDefault(target, List.of());
     }
 
     boolean deletes(String target, Path entry) {
         return at(target).stream().anyMatch(edit -> edit instanceof Edit.Delete && covers(edit.path(), entry));
-    }
-
-    /** Whether some drift takes one of its edits back. In a list, others may have values of their own beside ours. */
-    boolean isRevertedBy(String target, Edit drift) {
-        return at(target).stream()
-                .filter(edit -> covers(edit.path(), drift.path()) || covers(drift.path(), edit.path()))
-                .anyMatch(edit -> edit instanceof Edit.Put put
-                        ? drift instanceof Edit.Put
-                                && (!put.json().startsWith("[") || Objects.equals(drift.before(), put.before()))
-                        : drift instanceof Edit.Delete && drift.path().equals(edit.path()));
     }
 
     /** Whether it sets the leaf {@code enabled} to false in or around an entry, or takes the port of a LAG member away. */

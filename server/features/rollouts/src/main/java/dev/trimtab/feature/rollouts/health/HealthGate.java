@@ -18,6 +18,10 @@ import java.util.Map;
 public record HealthGate(Duration settle, String watch, List<String> expected, int maxLoss) {
     public static final String LOGIN = "login";
     public static final String WRITE = "write";
+
+    /** The name of the loss of the change itself at a device. */
+    public static final String DRIFT = "drift";
+
     private static final int SETTLE_SECONDS = 30;
     private static final int SETTLE_SECONDS_MAX = 3600;
     private static final int LOSS_PERCENT = 10;

@@ -21,6 +21,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.service.RevertedEdits;
 import dev.trimtab.southbound.state.StateStream.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,17 +198,20 @@ public final class HealthReader {
                 .map(TargetId::new)
                 .filter(target -> sources.backends.of(target).stream().allMatch(BackendController::isDevice))
                 .toList();
-        ask(devices, sources.backends::drift).forEach((target, checked) -> {
-            Map<String, Item> lost = new LinkedHashMap<>();
-            checked.stream()
-                    .flatMap(one -> one.drift().stream())
-                    .flatMap(drift -> drift.edits().stream())
-                    .filter(drift -> changes.isRevertedBy(target.value(), drift))
-                    .forEach(drift -> lost.put(drift.path().toString(), LOST_CHANGE));
-            if (!lost.isEmpty()) {
-                checks(target.value()).put("change", new Check(Kind.FAULTS, "The change", "drift", "", lost));
-            }
-        });
+        ask(
+                        devices,
+                        target -> sources.kernel
+                                .targets()
+                                .findLoaded(target)
+                                .map(view -> new RevertedEdits(sources.backends, view.snapshot())
+                                        .among(changes.at(target.value())))
+                                .orElse(List.of()))
+                .forEach((target, places) -> {
+                    Map<String, Item> lost =
+                            Maps.toMap(places.stream().map(Path::toString).toList(), _ -> LOST_CHANGE);
+                    checks(target.value())
+                            .put("change", new Check(Kind.FAULTS, "The change", HealthGate.DRIFT, "", lost));
+                });
         return this;
     }
 

@@ -68,6 +68,10 @@ public final class Inquiries {
         return state;
     }
 
+    boolean isStreaming(TargetView view) {
+        return backends.isStreaming(view.snapshot().target());
+    }
+
     /** Returns empty for a target without a device. Blocks. */
     Optional<Backends.Login> logIn(TargetId target, Occasion occasion) {
         if (occasion == Occasion.COMPARISON) {

@@ -74,12 +74,10 @@ final class ListReader {
 
     private void add(WatchedList list, TargetView view, Reading way) {
         Map<String, Item> items = list.items(view, flaps);
-        if (way == Reading.ANSWER && items.values().stream().anyMatch(ListReader::hasReturned)) {
-            Map<String, Item> streamed = inquiries
-                    .state(target, Reading.REPORT, List.of(list.node))
-                    .of(list.node)
-                    .map(present -> list.items(present, Flaps.NONE))
-                    .orElse(Map.of());
+        if (way == Reading.ANSWER
+                && items.values().stream().anyMatch(ListReader::hasReturned)
+                && inquiries.isStreaming(target)) {
+            Map<String, Item> streamed = list.items(target, Flaps.NONE);
             items.replaceAll((entry, item) ->
                     (hasReturned(item) && streamed.getOrDefault(entry, item).tone() == Tone.BAD)
                             ? Snapshot.DISPUTED
