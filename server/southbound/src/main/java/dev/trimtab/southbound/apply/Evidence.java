@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param leftBehind the deleted nodes that it has, or may have
  * @param drifted the configured nodes at which it keeps its own value, or has got that back
  * @param overwritten the nodes at which it had another value than the configuration
- * @param source from where it is known that the backend has all the rest
+ * @param basis from where it is known that the backend has all the rest
  */
 public record Evidence(
         List<Path> differing,
@@ -41,9 +41,9 @@ public record Evidence(
         Map<Path, LeftBehind> leftBehind,
         List<Path> drifted,
         List<Path> overwritten,
-        Source source) {
+        Basis basis) {
     /** The weakest comes last. */
-    public enum Source {
+    public enum Basis {
         READ_BACK,
         /** An adapter, or a device without read-back, has acknowledged the change. */
         ACKNOWLEDGEMENT,
@@ -52,23 +52,23 @@ public record Evidence(
         NONE
     }
 
-    /** Only the source, with nothing that speaks against it. */
-    public static Evidence from(Source source) {
-        return new Evidence(List.of(), List.of(), Map.of(), List.of(), List.of(), source);
+    /** Only the basis, with nothing that speaks against it. */
+    public static Evidence from(Basis basis) {
+        return new Evidence(List.of(), List.of(), Map.of(), List.of(), List.of(), basis);
     }
 
     public static Evidence ofRead(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
-        return new Evidence(differing, unknown, leftBehind, List.of(), List.of(), Source.READ_BACK);
+        return new Evidence(differing, unknown, leftBehind, List.of(), List.of(), Basis.READ_BACK);
     }
 
     /** What is known of a plan without reading the backend. */
-    public static Evidence of(Plan plan, Source source) {
+    public static Evidence of(Plan plan, Basis basis) {
         List<Path> unwritten = plan.reads().attributed().stream()
                 .filter(node -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, node))
                         && !Nodes.at(plan.to(), node).isEmpty())
                 .toList();
         return new Evidence(
-                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), source);
+                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), basis);
     }
 
     static List<Path> overwritten(Plan plan) {
@@ -89,7 +89,7 @@ public record Evidence(
                 all,
                 Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
                 Stream.concat(overwritten.stream(), later.overwritten.stream()).toList(),
-                Comparators.max(source, later.source));
+                Comparators.max(basis, later.basis));
     }
 
     /** The part that is about the edits of one transaction. */
@@ -106,7 +106,7 @@ public record Evidence(
                                         && (isTouched.test(node)
                                                 || !node.parent().isRoot())))
                         .toList(),
-                source);
+                basis);
     }
 
     public TargetResult.Status status() {
@@ -120,7 +120,7 @@ public record Evidence(
 
     /** Whether the backend could not be read back. */
     public boolean isUnread() {
-        return source == Source.NONE;
+        return basis == Basis.NONE;
     }
 
     /** Returns a remark for the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */

@@ -134,14 +134,14 @@ public final class ReadBack {
         boolean isRead = reading.isPresent();
         Evidence shown = reading.map(Reading::evidence)
                 .orElseGet(() -> Evidence.from(
-                        state.policy().readsBack() ? Evidence.Source.NONE : Evidence.Source.ACKNOWLEDGEMENT));
+                        state.policy().readsBack() ? Evidence.Basis.NONE : Evidence.Basis.ACKNOWLEDGEMENT));
         Evidence evidence = new Evidence(
                         List.of(),
                         List.of(),
                         unremoved(intended, plan),
                         plan.restoration().drifted(),
                         Evidence.overwritten(plan),
-                        shown.source())
+                        shown.basis())
                 .and(shown);
         memory.replace(
                 plan.places().stream()

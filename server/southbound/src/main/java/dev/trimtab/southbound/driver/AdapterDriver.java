@@ -320,7 +320,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     public Event.OfRound write(Command.Write write) throws BackendRefusedException, InterruptedException {
         BackendChange change = write.attempt().plan().change();
         Event.OfRound result = parts.sender()
-                .send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Source.ACKNOWLEDGEMENT));
+                .send(write, List.of(change), backend::set, () -> Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT));
         if (result instanceof Event.Accepted) {
             context.report().arbitration(backend.arbitrates());
             Optional.ofNullable(change.marks())
@@ -341,7 +341,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
         }
         return new Event.Noted(
                 attempt,
-                Evidence.from(Evidence.Source.ACKNOWLEDGEMENT),
+                Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT),
                 attempt.goal().allSteps(context),
                 null,
                 "");
@@ -390,7 +390,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             recorder.confirmed(
                     goal,
                     steps,
-                    Evidence.of(plan, Evidence.Source.ACKNOWLEDGEMENT),
+                    Evidence.of(plan, Evidence.Basis.ACKNOWLEDGEMENT),
                     results.exceptions(sent, goal.steps()),
                     Stream.empty());
         }

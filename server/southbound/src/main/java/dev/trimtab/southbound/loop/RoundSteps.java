@@ -336,7 +336,7 @@ final class RoundSteps {
     /** A commit that was confirmed while the device was away still gets a timer. The server confirms it there if the device goes on answering. */
     private void write(Attempt attempt) {
         if (!attempt.isWrite()) {
-            confirmed(attempt, Evidence.of(attempt.plan(), Evidence.Source.PLAN));
+            confirmed(attempt, Evidence.of(attempt.plan(), Evidence.Basis.PLAN));
             return;
         }
         Goal goal = attempt.goal();

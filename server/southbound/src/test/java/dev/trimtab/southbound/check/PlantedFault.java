@@ -202,7 +202,7 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Plants.event(
                                 Event.Saved.class,
                                 saved -> new Event.Verified(
-                                        saved.attempt(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
+                                        saved.attempt(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)))),
                 new PlantedFault(
                         "a skipped read-back",
                         Shape.LEAF,
@@ -210,7 +210,7 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         Plants.event(
                                 Event.Accepted.class,
                                 accepted -> new Event.Accepted(
-                                        accepted.write(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)))),
+                                        accepted.write(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)))),
                 new PlantedFault(
                         "a refusal that is taken at its word",
                         Shape.LEAF,

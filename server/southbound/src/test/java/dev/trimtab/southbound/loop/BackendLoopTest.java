@@ -156,8 +156,8 @@ class BackendLoopTest {
     }
 
     private void confirm(Command.Write write) {
-        step(new Event.Accepted(write, Evidence.from(Evidence.Source.ACKNOWLEDGEMENT)));
-        step(new Event.Noted(write.attempt(), Evidence.from(Evidence.Source.ACKNOWLEDGEMENT), List.of(), null, ""));
+        step(new Event.Accepted(write, Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT)));
+        step(new Event.Noted(write.attempt(), Evidence.from(Evidence.Basis.ACKNOWLEDGEMENT), List.of(), null, ""));
         step(new Event.Recorded(last(Command.RecordResults.class), true));
     }
 
