@@ -378,7 +378,14 @@ public final class Southbound implements Backends, AutoCloseable {
             throws InterruptedException {
         Map<TargetId, Revision> asked = new HashMap<>(revisions);
         asked.keySet().removeIf(target -> !drives(target));
-        return results.await(index, asked, wait);
+        long begun = System.nanoTime();
+        List<TargetResult> answers = results.await(index, asked, wait);
+        for (TargetId target : asked.keySet()) {
+            for (BackendController backend : controllers.of(target)) {
+                backend.awaitRecorded(wait.minusNanos(System.nanoTime() - begun));
+            }
+        }
+        return answers;
     }
 
     @Override

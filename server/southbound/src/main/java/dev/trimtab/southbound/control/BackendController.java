@@ -281,6 +281,11 @@ public final class BackendController implements Controller {
                 .getOrDefault(id.name(), Optional.empty());
     }
 
+    /** Waits until the status shows the results that are stored by now. */
+    public void awaitRecorded(Duration patience) throws InterruptedException {
+        runner.awaitRecorded(patience);
+    }
+
     /** May block. */
     boolean hasRollbackTimer() {
         Session running = session;

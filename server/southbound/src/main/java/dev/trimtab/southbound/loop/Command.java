@@ -57,6 +57,9 @@ public sealed interface Command {
     /** A part of a round. One runs at a time. It may also end with {@link Event.Refused}, {@link Event.Unavailable} or {@link Event.StoreFailed}. */
     sealed interface OfRound extends Command {}
 
+    /** A command that stores results, for which users may be waiting. */
+    sealed interface Recording extends OfRound {}
+
     /**
      * Reads the target's configuration and the number of the session: {@link Event.Polled}, or {@link Event.SessionChanged} if that is not
      * this one.
@@ -118,16 +121,16 @@ public sealed interface Command {
      *
      * @param evidence that of the change, with that of the earlier parts of its revision
      */
-    record RecordResults(Event.Noted noted, Evidence evidence, boolean isRepeated) implements OfRound {}
+    record RecordResults(Event.Noted noted, Evidence evidence, boolean isRepeated) implements Recording {}
 
     /** Records the result of a change that waits for its confirmation: {@link Event.ProvisionalRecorded}. */
-    record RecordProvisional(Delivery.Provisional commit) implements OfRound {}
+    record RecordProvisional(Delivery.Provisional commit) implements Recording {}
 
     /** Looks for a service instance that may be the cause of a device's refusal: {@link Event.Isolated}. */
     record Isolate(Refusal refusal) implements OfRound {}
 
     /** Ends a refused attempt, and records its results if it {@code stands}: {@link Event.RefusalRecorded}. */
-    record RecordRefusal(Refusal refusal, boolean stands) implements OfRound {}
+    record RecordRefusal(Refusal refusal, boolean stands) implements Recording {}
 
     /** Finds out whether a failure is the backend's, or this node no longer leads: {@link Event.FailureExamined}. */
     record ExamineFailure(BackendUnavailableException failure) implements OfRound {}

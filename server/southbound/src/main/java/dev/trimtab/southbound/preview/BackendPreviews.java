@@ -15,6 +15,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.BackendPreview;
@@ -147,7 +148,7 @@ public record BackendPreviews(Backends backends, ReadService reads) {
     /** Why a device has refused the transaction before a change, unless the change undoes that. */
     private Stream<BackendPreview> refusal(TargetSnapshot present, TargetChange change) {
         return backends.of(present.target()).stream()
-                .filter(one -> one.isDevice() && one.status().hasRefused())
+                .filter(BackendController::isDevice)
                 .filter(_ -> !change.lineage().undone().equals(present.revision()))
                 .flatMap(one -> one.result(present).filter(TargetResult::wasRefused).stream())
                 .map(refused -> new BackendPreview(

@@ -57,6 +57,7 @@ public final class Runner {
         private final Map<Command.Timer, Long> timers = new EnumMap<>(Command.Timer.class);
 
         private @Nullable C next;
+        private @Nullable C running;
         private boolean isClosed;
 
         private Lane() {}
@@ -69,6 +70,7 @@ public final class Runner {
                     awaitTimer();
                 }
                 Optional<C> taken = Optional.ofNullable(next).filter(_ -> !isClosed);
+                running = next;
                 next = null;
                 return taken;
             } finally {
@@ -98,6 +100,7 @@ public final class Runner {
             boolean isIdle;
             lock.lock();
             try {
+                running = null;
                 if (!isClosed) {
                     step(result);
                 }
@@ -237,6 +240,19 @@ public final class Runner {
                 left = stepped.awaitNanos(left);
             }
             return isReached.test(state);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A result is stored before the loop learns of it. This waits until the status shows the results that are stored by now. */
+    @SuppressWarnings("ReferenceEquality") // an equal command may follow
+    public void awaitRecorded(Duration patience) throws InterruptedException {
+        lock.lock();
+        try {
+            if (rounds.running instanceof Command.Recording recording) {
+                var _ = await(_ -> rounds.running != recording, patience);
+            }
         } finally {
             lock.unlock();
         }
