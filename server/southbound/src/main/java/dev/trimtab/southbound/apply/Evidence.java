@@ -71,7 +71,7 @@ public record Evidence(
                 List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), basis);
     }
 
-    static List<Path> overwritten(Plan plan) {
+    public static List<Path> overwritten(Plan plan) {
         return plan.change().isEmpty()
                 ? List.of()
                 : plan.conflicts().stream()

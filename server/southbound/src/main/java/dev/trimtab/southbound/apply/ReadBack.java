@@ -192,11 +192,16 @@ public final class ReadBack {
         List<Path> places =
                 Stream.concat(plan.places().stream(), before.places().stream()).toList();
         var device = reads.again();
-        boolean deletesAnywhere =
-                state.policy().isExclusive() && plan.corrected().stream().anyMatch(Edit.Delete.class::isInstance);
+        List<Path> ofOthers = plan.corrected().stream()
+                .filter(Edit.Delete.class::isInstance)
+                .map(Edit::path)
+                .toList();
+        boolean deletesAnywhere = state.policy().isExclusive() && !ofOthers.isEmpty();
         PresentTree present = read(() -> !plan.isWhole()
                         ? device.at(places, intended)
-                        : deletesAnywhere ? device.whole(intended) : device.all(ours(intended, plan), intended))
+                        : deletesAnywhere
+                                ? device.whole(intended)
+                                : device.all(ours(intended, plan), ofOthers, intended))
                 .orElse(null);
         if (present == null) {
             return Optional.empty();

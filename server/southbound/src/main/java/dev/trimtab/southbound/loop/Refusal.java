@@ -1,8 +1,11 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.apply.Evidence;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
@@ -28,10 +31,23 @@ public record Refusal(Goal goal, @Nullable Attempt attempt, BackendRefusedExcept
                         .toList();
     }
 
+    /** The places at which it has thereby overwritten a value of others. */
+    public List<Path> overwritten() {
+        return attempt == null
+                ? List.of()
+                : Evidence.overwritten(attempt.plan()).stream()
+                        .filter(node -> written.stream().anyMatch(place -> Nodes.overlap(place, node.parent())))
+                        .toList();
+    }
+
     public String reason() {
+        List<Path> overwritten = overwritten();
         return cause.getMessage()
                 + (written.isEmpty()
                         ? ""
-                        : "; the device has carried it out all the same at " + StateReport.listed(written));
+                        : "; the device has carried it out all the same at " + StateReport.listed(written))
+                + (overwritten.isEmpty()
+                        ? ""
+                        : "; " + TargetResult.OVERWRITTEN + " at " + StateReport.listed(overwritten));
     }
 }

@@ -311,10 +311,16 @@ public final class DeviceReads {
     /** The device's configuration in all top nodes in which some configurations have something. A read before writing may have covered them. */
     public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        if (touched != null && touched.isUnderstood() && covers(tops(configurations, List.of(), intended))) {
+        return all(configurations, List.of(), intended);
+    }
+
+    /** As {@link #all(List, TargetSnapshot)}, with the top nodes of further paths. */
+    public PresentTree all(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (touched != null && touched.isUnderstood() && covers(tops(configurations, more, intended))) {
             return touched;
         }
-        return decode(intended.model(), readAll(configurations, List.of(), intended), intended.root());
+        return decode(intended.model(), readAll(configurations, more, intended), intended.root());
     }
 
     /**

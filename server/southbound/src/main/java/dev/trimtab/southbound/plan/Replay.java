@@ -505,6 +505,21 @@ public final class Replay {
         });
     }
 
+    /** The leaves that an undo configures. A device that cannot be read is taken to have some value there. */
+    private List<Node> assumed(LoggedChange change) {
+        List<Node> leaves = new ArrayList<>();
+        if (change.lineage().isUndo()) {
+            nodes(change).walk(at -> {
+                if (at.schema().kind() == SchemaNode.Kind.LEAF) {
+                    Nodes.json(intended, at.path())
+                            .ifPresent(json -> leaves.add(new Node(at.path(), Kind.VALUE, json, at.path())));
+                }
+                return true;
+            });
+        }
+        return leaves;
+    }
+
     /** Keeps a node from being deleted, since it is unknown what the device had there. */
     public void leaveAlone(Path node) {
         restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN));
@@ -535,7 +550,7 @@ public final class Replay {
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
         List<Node> surplus = savings.values().stream()
-                .flatMap(saving -> saving.nodes().stream().flatMap(List::stream))
+                .flatMap(saving -> saving.nodes().orElseGet(() -> assumed(saving.change())).stream())
                 .filter(shown -> shown.kind() == Kind.VALUE
                         && from.stream()
                                 .allMatch(one -> Nodes.at(one, shown.path()).isEmpty())

@@ -295,6 +295,7 @@ final class CheckRunner {
                 if (refused.stands()) {
                     status = "refused";
                     message = refused.refusal().reason();
+                    refused.refusal().overwritten().forEach(path -> statements.add(Statement.overwritten(path)));
                 }
                 yield new Event.RefusalRecorded(refused, false);
             }

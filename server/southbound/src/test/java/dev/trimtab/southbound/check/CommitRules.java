@@ -25,8 +25,13 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
                 new TreeSet<>(Sets.filter(before.configuration().effective().differences(wanted), wanted::has)), null);
     }
 
-    /** Judges one step. Returns the rules for the next one; empty once the commit is over. */
-    Optional<CommitRules> judge(Step step, Lasting before, Told told, Judge.Scene scene, Lasting after) {
+    /**
+     * Judges one step. Returns the rules for the next one; empty once the commit is over.
+     *
+     * @param correctsUnseen whether the policy corrects drift, and a fault keeps that out of the audit log
+     */
+    Optional<CommitRules> judge(
+            Step step, Lasting before, Told told, Judge.Scene scene, Lasting after, boolean correctsUnseen) {
         Step.Kind now = step.kind().isDecision() ? step.kind() : decision;
         Values wanted = scene.configuration().effective();
         Values keeps = after.values().effective();
@@ -34,10 +39,11 @@ record CommitRules(Set<String> nodes, Step.@Nullable Kind decision) {
             for (String node : before.values().effective().differences(keeps)) {
                 boolean isNamed = now != null
                         && keeps.agrees(wanted, node)
-                        && Stream.concat(
-                                        told.from(Statement.Source.AUDIT).stream(),
-                                        told.from(Statement.Source.RESULT).stream())
-                                .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place()));
+                        && (correctsUnseen
+                                || Stream.concat(
+                                                told.from(Statement.Source.AUDIT).stream(),
+                                                told.from(Statement.Source.RESULT).stream())
+                                        .anyMatch(one -> one.covers(node) || Values.areRivals(node, one.place())));
                 // A commit that had nothing to write has locked nothing, so its undo may add what a colleague has
                 // removed.
                 boolean isAdded = step.kind().isDecision()

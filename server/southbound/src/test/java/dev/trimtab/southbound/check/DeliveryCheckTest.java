@@ -144,14 +144,18 @@ class DeliveryCheckTest {
                     if (wanted.matcher(shape + " " + setting).find()) {
                         var explorer = new Explorer(shape, setting);
                         explorer.explore(hasTurn(shape, setting) ? length : length - 1);
-                        explorer.findings.values().forEach(steps -> stories.add(explorer.story(steps)));
+                        System.err.printf("%s %s: %d sequences%n", shape, setting, explorer.sequences);
+                        List<String> found = explorer.findings.values().stream()
+                                .map(explorer::story)
+                                .toList();
+                        found.forEach(System.err::println);
+                        stories.addAll(found);
                         sequences += explorer.sequences;
                         executed += explorer.executed;
                     }
                 }
             }
         }
-        stories.forEach(System.err::println);
         System.err.printf("%d sequences of up to %d steps; %d steps were executed%n", sequences, length, executed);
         assertThat(stories.stream().map(story -> story.lines().findFirst().orElseThrow()))
                 .as("the log has each step")

@@ -7,6 +7,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.trimtab.southbound.backend.BackendChange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,7 +168,7 @@ final class Explorer {
         Step.Kind last = from.steps().getLast().kind();
         return ignored == ofServer.size() - 2
                 && switch (last) {
-                    case SERVICE -> step.kind() == Step.Kind.SERVICE;
+                    case SERVICE -> step.kind() == Step.Kind.SERVICE && Collections.frequency(ofServer, step) % 2 == 1;
                     case CHANGE, VALUE ->
                         step.equals(new Step(
                                 Step.Kind.UNDO, Integer.toString(from.scene().transactions())));

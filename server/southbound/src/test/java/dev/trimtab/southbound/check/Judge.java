@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import dev.trimtab.core.target.ConnectionSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,8 @@ public final class Judge {
     /** The refusals that a retry ends, or turns into one with advice. */
     private static final String RETRIED = ".*(is locked|mandatory leaf|tried again).*";
 
+    private static final String LATE_SET = "an earlier Set got no answer";
+
     private final Setting setting;
 
     /** By the numbers of the transactions: the imports and their undos. */
@@ -29,6 +32,9 @@ public final class Judge {
 
     /** The requests that the device has not confirmed. */
     private final List<Request> waiting;
+
+    /** The previews of the old values that the device has refused. The repair of a late Set may still write them. */
+    private final List<Statement> unrestored;
 
     private Step.@Nullable Kind fault;
     private boolean isAllImported;
@@ -64,6 +70,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>();
         this.effects = new TreeMap<>();
         this.waiting = new ArrayList<>();
+        this.unrestored = new ArrayList<>();
     }
 
     Judge(Judge other) {
@@ -72,7 +79,7 @@ public final class Judge {
         this.ofValues = new TreeSet<>(other.ofValues);
         this.effects = new TreeMap<>(other.effects);
         this.waiting = new ArrayList<>(other.waiting);
-
+        this.unrestored = new ArrayList<>(other.unrestored);
         this.fault = other.fault;
         this.commit = other.commit;
         this.isForced = other.isForced;
@@ -81,7 +88,7 @@ public final class Judge {
 
     /** All that matters to a step that is no undo. */
     String key() {
-        return isAllImported + " " + isForced + commit + (waiting.isEmpty() ? "" : waiting + historyKey());
+        return isAllImported + " " + isForced + commit + unrestored + (waiting.isEmpty() ? "" : waiting + historyKey());
     }
 
     String historyKey() {
@@ -98,6 +105,7 @@ public final class Judge {
             note(step, before, told, after);
             judge(new Round(setting, step, fault, before, told, after, List.copyOf(waiting), effects));
             if (told.isConfirmed()) {
+                noteUnrestored(told, after);
                 waiting.clear();
             }
             fault = null;
@@ -107,6 +115,8 @@ public final class Judge {
 
     /** As {@link #judge(Step, Scene, Told, Scene)}, at a device that has confirmed commits. */
     void judge(Step step, Scene before, Told told, Scene after, CommitRules.Lasting kept, CommitRules.Lasting keeps) {
+        boolean correctsUnseen = setting.policy() == ConnectionSettings.Drift.Policy.CORRECT
+                && (fault == Step.Kind.FAILED_READ || fault == Step.Kind.LOST_ANSWER);
         if (commit == null || step.kind().isFault() || step.kind() == Step.Kind.COLLEAGUE) {
             judge(step, before, told, after);
         } else {
@@ -115,7 +125,8 @@ public final class Judge {
         }
         commit = step.kind() == Step.Kind.TIMED ? CommitRules.of(before, after) : commit;
         if (commit != null && step.kind() != Step.Kind.COLLEAGUE) {
-            commit = commit.judge(step, kept, told, after, keeps).orElse(null);
+            commit =
+                    commit.judge(step, kept, told, after, keeps, correctsUnseen).orElse(null);
             waiting.clear();
             effects.clear();
         }
@@ -170,6 +181,14 @@ public final class Judge {
         }
     }
 
+    private void noteUnrestored(Told told, Scene after) {
+        if (!after.state().message().startsWith(LATE_SET)) {
+            unrestored.clear();
+        } else if (fault == Step.Kind.REFUSAL) {
+            told.from(Statement.Source.PREVIEW).forEach(unrestored::add);
+        }
+    }
+
     private Request.Sight sight(Told told) {
         if (told.foreseesRefusal() || told.preview().equals("held")) {
             return Request.Sight.NONE;
@@ -212,7 +231,7 @@ public final class Judge {
     }
 
     private void judge(Round round) {
-        var promise = new Promise(round);
+        var promise = new Promise(round, unrestored);
         judgeValues(round);
         new WriteRules(round, promise).judge();
         new AnswerRules(round, promise).judge();
@@ -324,7 +343,9 @@ public final class Judge {
         String sync = after.state().sync();
         boolean isOver = (step.kind() == Step.Kind.UNDO || step.kind() == Step.Kind.TIMER)
                 ? !sync.equals("refused") || !after.state().message().equals(advice)
-                : sync.equals("in-sync") || sync.equals("pending");
+                : sync.equals("in-sync")
+                        || sync.equals("pending")
+                        || after.state().message().startsWith(LATE_SET);
         // No adoption takes a hash, and the next one says so.
         boolean lacksOnlyPasswords = step.kind() == Step.Kind.ADOPT
                 && round.wanted().differences(has).stream().allMatch(node -> node.endsWith("/password"));

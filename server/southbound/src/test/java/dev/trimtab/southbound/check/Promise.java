@@ -21,13 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class Promise {
     private final Round round;
     private final Values had;
+    private final List<Statement> unrestored;
     private final Set<String> nodes = new TreeSet<>();
 
     /** An empty value is the lack of the node. A node that is not here stays as it is. */
     private final Map<String, Set<Optional<String>>> values = new HashMap<>();
 
-    Promise(Round round) {
+    /** @param unrestored the previews of old values that the device has refused, and may still get */
+    Promise(Round round, List<Statement> unrestored) {
         this.round = round;
+        this.unrestored = unrestored;
         this.had = round.had();
         List<Statement> statements = round.statements();
         List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
@@ -41,7 +44,15 @@ final class Promise {
             round.told().from(Statement.Source.RESULT).forEach(this::add);
         }
         nodes.forEach(this::addUnseen);
+        unrestored.forEach(one -> nodes.stream()
+                .filter(one::covers)
+                .forEach(node -> put(node, one.after().values().get(node), false)));
         addImplied();
+    }
+
+    /** Whether an earlier preview has promised a value that the device then refused. */
+    boolean isOwed(String node) {
+        return unrestored.stream().anyMatch(one -> one.covers(node));
     }
 
     /** The nodes at which a device has something else. */

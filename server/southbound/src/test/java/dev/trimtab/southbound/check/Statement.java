@@ -76,10 +76,14 @@ public record Statement(Source source, String place, Content before, Content aft
                                         left.getValue() == LeftBehind.UNRESTORED ? Kind.UNCHANGED : Kind.REST,
                                         Values.NONE)));
         return Streams.concat(
-                        result.overwritten().stream().map(path -> named(Source.RESULT, path, OTHER)),
+                        result.overwritten().stream().map(Statement::overwritten),
                         result.differing().stream().map(path -> named(Source.DIFFERENCE, path, UNSAID)),
                         leftBehind)
                 .toList();
+    }
+
+    static Statement overwritten(Path place) {
+        return named(Source.RESULT, place, OTHER);
     }
 
     private static Statement named(Source source, Path place, Content before) {

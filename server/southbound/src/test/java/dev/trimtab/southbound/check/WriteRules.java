@@ -91,6 +91,7 @@ record WriteRules(Round round, Promise promise) {
                 !had.has(node)
                         || Values.isEntry(node)
                         || isOurs
+                        || promise.isOwed(node)
                         || isUntold
                         || round.statements().stream()
                                 .filter(one -> one.source() != Statement.Source.RESULT || !round.isFresh())
