@@ -116,6 +116,16 @@ class ObservationTest {
     }
 
     @Test
+    void refusedSubscriptionIsTriedAgainIfItHasWorkedBefore() {
+        ReportListener reports = follower("/");
+        reports.synced();
+
+        reports.failed(true, "telemetry is switched off");
+
+        await().until(() -> !reports.equals(backends.getFirst().follower("/")));
+    }
+
+    @Test
     void aFloodOfReportsLeavesNoTraceInTheFeedOfChanges() {
         ReportListener reports = follower("/");
         long before = server.targets().feed().last();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
@@ -364,6 +365,19 @@ class UndoTest {
 
         assertThat(router.result(undoUnattended(deletion)).message()).contains("keeps its own value");
         assertThat(router.device().at("/net/host")).isEqualTo("\"theirs\"");
+    }
+
+    @Test
+    void automaticUndoGoesAheadAtADeviceThatCannotBeRead() {
+        CommitResult change = router.set("/net/host", "'new'");
+        router.device().readsTimeOut = true;
+
+        var request = RollbackCommand.automatic(Source.COMPENSATION, TestServer.ADMIN, change.index(), "");
+        router.delivered(router.server
+                .service()
+                .commit(router.server.service().rollbacks().undoing(request, true)));
+
+        assertThat(router.device().at("/net/host")).isEqualTo("\"r1\"");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.trimtab.core.command;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import java.net.URLDecoder;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
  * @param isTimed whether it was made as a confirmed commit
  * @param keepsDrift whether it is an undo that nobody has previewed. It leaves a value that somebody has set at the device since
+ * @param isAutomatic whether such an undo may end an outage, so that it does not wait until the device can be read
  * @param merged the leaf-lists in which it only adds and removes values, so that a device keeps its other ones. Source: ADR 153
  */
 public record Lineage(
@@ -27,24 +29,32 @@ public record Lineage(
         @Nullable String importedFrom,
         boolean isTimed,
         boolean keepsDrift,
+        boolean isAutomatic,
         Set<Path> merged) {
-    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, Set.of());
-    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, Set.of());
+    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false, false, Set.of());
+    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false, false, Set.of());
 
     public static Lineage importFrom(String backend) {
-        return new Lineage(false, Revision.NONE, backend, false, false, Set.of());
+        return new Lineage(false, Revision.NONE, backend, false, false, false, Set.of());
     }
 
     public static Lineage undoOf(TargetChange change) {
         Lineage undone = change.lineage();
-        return new Lineage(true, change.revision(), undone.importedFrom(), false, false, undone.merged());
+        return new Lineage(true, change.revision(), undone.importedFrom(), false, false, false, undone.merged());
     }
 
     /** Returns this lineage with more leaf-lists that are merged. */
     public Lineage merging(Set<Path> lists) {
         return merged.containsAll(lists)
                 ? this
-                : new Lineage(isUndo, undone, importedFrom, isTimed, keepsDrift, Set.copyOf(Sets.union(merged, lists)));
+                : new Lineage(
+                        isUndo,
+                        undone,
+                        importedFrom,
+                        isTimed,
+                        keepsDrift,
+                        isAutomatic,
+                        Set.copyOf(Sets.union(merged, lists)));
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -60,12 +70,12 @@ public record Lineage(
         return importedFrom != null && (importedFrom.isEmpty() || importedFrom.equals(backend));
     }
 
-    public Lineage keepingDrift() {
-        return new Lineage(isUndo, undone, importedFrom, isTimed, true, merged);
+    public Lineage keepingDrift(Source source) {
+        return new Lineage(isUndo, undone, importedFrom, isTimed, true, source.is(Source.Trait.AUTOMATIC), merged);
     }
 
     Lineage timed() {
-        return new Lineage(isUndo, undone, importedFrom, true, keepsDrift, merged);
+        return new Lineage(isUndo, undone, importedFrom, true, keepsDrift, isAutomatic, merged);
     }
 
     /** The stored form. */
@@ -74,6 +84,7 @@ public record Lineage(
                         + (importedFrom == null ? "" : " import=" + importedFrom)
                         + (isTimed ? " timed=true" : "")
                         + (keepsDrift ? " keeps-drift=true" : "")
+                        + (isAutomatic ? " automatic=true" : "")
                         + (merged.isEmpty()
                                 ? ""
                                 : merged.stream()
@@ -92,6 +103,7 @@ public record Lineage(
                 words.get("import"),
                 words.containsKey("timed"),
                 words.containsKey("keeps-drift"),
+                words.containsKey("automatic"),
                 Splitter.on(',')
                         .omitEmptyStrings()
                         .splitToStream(words.getOrDefault("merged", ""))

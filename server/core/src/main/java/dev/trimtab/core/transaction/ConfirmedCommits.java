@@ -210,7 +210,13 @@ public final class ConfirmedCommits {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(stored, Source.EXPIRY, TIMER, why, isUndone.or(_ -> isLate), Lineage::keepingDrift);
+                undo(
+                        stored,
+                        Source.EXPIRY,
+                        TIMER,
+                        why,
+                        isUndone.or(_ -> isLate),
+                        one -> one.keepingDrift(Source.EXPIRY));
             } catch (RecordChangedException _) {
                 settle(id, transaction, why, isUndone);
             }

@@ -8,7 +8,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.IdempotencyKey;
-import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Erasure;
@@ -163,7 +162,8 @@ public final class RollbackService {
                         .access(place.path())
                 != Access.NONE);
         return keepsNewer
-                ? command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), Lineage::keepingDrift)))
+                ? command.withLineages(
+                        Map.copyOf(Maps.transformValues(command.lineages(), one -> one.keepingDrift(command.source()))))
                 : command;
     }
 

@@ -688,6 +688,7 @@ public final class BackendController implements Controller {
 
     /** Opens a connection. Each change of its session wakes the loop and updates the observation. */
     private Backend connect() {
+        stream.reset();
         var backend = new AtomicReference<Backend>();
         var observation = shared.targets()
                 .find(id.target())

@@ -103,12 +103,12 @@ public interface Backends extends AnswerSource {
     }
 
     /** Asks a target's only backend for its state at some lists. Blocks. */
-    default FreshState readState(TargetView target, List<Path> lists) {
+    default FreshState readState(TargetView target, List<Path> lists, FreshState.Answers answers) {
         List<BackendController> all = of(target.snapshot().target());
         return all.size() == 1
                 ? all.getFirst()
                         .backend()
-                        .map(backend -> FreshState.read(backend, target, lists))
+                        .map(backend -> FreshState.read(backend, target, lists, answers))
                         .orElse(FreshState.NONE)
                 : FreshState.NONE;
     }

@@ -47,14 +47,6 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
                         .isPresent();
     }
 
-    /** Such an undo is automatic, and the change may be why the device cannot be read. */
-    private boolean endsTimedCommit(LoggedChange undo) {
-        return state.history()
-                .undoneBy(undo)
-                .filter(undone -> undone.lineage().isTimed())
-                .isPresent();
-    }
-
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
     private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
         TargetSnapshot to = route.to();
@@ -68,7 +60,7 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
         Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
         PresentTree present;
         try {
-            present = wasShown && !endsTimedCommit(undo)
+            present = wasShown && !undo.lineage().isAutomatic()
                     ? read.get()
                     : reads.optional(read).orElse(null);
         } catch (BackendRefusedException _) {

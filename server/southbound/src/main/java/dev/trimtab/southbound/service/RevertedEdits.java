@@ -15,6 +15,7 @@ import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.drift.Checked;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the edits that a device had taken, and no longer has. A device that cannot be read has none. For one use. */
+/** Finds the edits that a device had taken, and no longer has. For one use. */
 public final class RevertedEdits {
     private final TargetSnapshot present;
     private final List<Edit> drift;
@@ -32,10 +33,17 @@ public final class RevertedEdits {
     /** The values of others in a shared leaf-list are no drift, so a removed value that is back needs a read of its own. */
     private final Supplier<Optional<TargetSnapshot>> shown;
 
+    private boolean isComplete;
+
+    /** @param isComplete whether the device could be read wherever that was needed */
+    public record Found(List<Path> places, boolean isComplete) {}
+
     /** Compares the target's device with its configuration. Blocks. */
     public RevertedEdits(Backends backends, TargetSnapshot present) {
         this.present = present;
-        this.drift = backends.drift(present.target()).stream()
+        List<Checked> checked = backends.drift(present.target());
+        this.isComplete = checked.stream().allMatch(one -> one.drift().isPresent());
+        this.drift = checked.stream()
                 .flatMap(one -> one.drift().stream())
                 .flatMap(found -> found.edits().stream())
                 .toList();
@@ -45,14 +53,17 @@ public final class RevertedEdits {
                         .findFirst()
                         .map(device -> device.discover(present).snapshot(present));
             } catch (FailureException _) {
+                isComplete = false;
                 return Optional.empty();
             }
         });
     }
 
     /** Blocks. */
-    public List<Path> among(List<Edit> edits) {
-        return edits.stream().filter(this::isReverted).map(Edit::path).toList();
+    public Found among(List<Edit> edits) {
+        List<Path> places =
+                edits.stream().filter(this::isReverted).map(Edit::path).toList();
+        return new Found(places, isComplete);
     }
 
     private boolean isReverted(Edit edit) {

@@ -38,6 +38,22 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
     public static final FreshState NONE = new FreshState(null, Set.of(), false);
     public static final FreshState THROTTLED = new FreshState(null, Set.of(), true);
 
+    /** The answers of one reading, so that it can go on after the device has limited our calls. Not thread-safe. */
+    public static final class Answers {
+        private final Map<Path, Optional<List<Backend.Reading>>> byNode = new HashMap<>();
+
+        public int count() {
+            return byNode.size();
+        }
+
+        private Optional<List<Backend.Reading>> to(Backend backend, Path node) throws BackendUnavailableException {
+            if (!byNode.containsKey(node)) {
+                byNode.put(node, readings(backend, node));
+            }
+            return byNode.get(node);
+        }
+    }
+
     /** The view, if it has all that the backend has in a list. */
     public Optional<TargetView> of(Path list) {
         return Optional.ofNullable(view).filter(_ -> unread.stream().noneMatch(node -> node.contains(list)));
@@ -49,8 +65,12 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
                 view, polled.gaps().stream().map(FetchedState.Gap::path).collect(Collectors.toSet()), false);
     }
 
-    /** Reads some lists, or the top node of one that the backend does not give by itself. The target's reported state stays as it is. Blocks. */
-    public static FreshState read(Backend backend, TargetView target, List<Path> lists) {
+    /**
+     * Reads some lists, or the top node of one that the backend does not give by itself. The target's reported state stays as it is. Blocks.
+     *
+     * @param answers what it has is not asked for again, and it gets the new ones
+     */
+    public static FreshState read(Backend backend, TargetView target, List<Path> lists, Answers answers) {
         LoadedModel model = target.model();
         DataTree tree = model.newOperationalTree();
         var draft = new TreeDraft(tree.takeSnapshot().newModification());
@@ -60,7 +80,7 @@ public record FreshState(@Nullable TargetView view, Set<Path> unread, boolean is
             for (Path list : lists) {
                 for (Path node : List.of(list, Path.of(list.elements().getFirst()))) {
                     if (!isRead(list, asked) && !asked.containsKey(node)) {
-                        Optional<List<Backend.Reading>> answer = readings(backend, node);
+                        Optional<List<Backend.Reading>> answer = answers.to(backend, node);
                         answer.ifPresent(all -> all.forEach(reading -> add(draft, model, reading)));
                         asked.put(node, answer.isPresent());
                     }

@@ -29,6 +29,9 @@ final class ReportSubscription {
     private final Pacer.Turn turn;
     private final Supplier<ReportListener> followers;
 
+    /** A refusal is final only if no attempt has worked. Otherwise a change may have caused it, and its undo ends it. */
+    private volatile boolean hasWorked;
+
     /**
      * @param followers gives a new one each time, because all state is sent again
      * @param onError is told why there are no reports, and an empty text when there are
@@ -92,6 +95,7 @@ final class ReportSubscription {
 
         @Override
         public void synced() {
+            hasWorked = true;
             follower.synced();
             answered();
         }
@@ -132,7 +136,8 @@ final class ReportSubscription {
         }
 
         @Override
-        public void failed(boolean refused, String reason) {
+        public void failed(boolean isRefusal, String reason) {
+            boolean refused = isRefusal && !hasWorked;
             show((refused ? "the subscription is refused: " : "the subscription is lost, and is tried again: ")
                     + reason);
             follower.ended(refused);

@@ -70,7 +70,7 @@ final class Reported implements ReportListener {
 
     private int leaves;
     private boolean wasFull;
-    private boolean ended;
+    private @Nullable Instant ended;
 
     Reported(
             BackendId backend,
@@ -92,7 +92,7 @@ final class Reported implements ReportListener {
 
     @Override
     public synchronized void told(List<Path> gone, List<Reading> news) {
-        if (ended) {
+        if (ended != null) {
             return;
         }
         if (draft == null) {
@@ -119,12 +119,13 @@ final class Reported implements ReportListener {
         stream.synced(this);
     }
 
-    Duration age() {
-        return Duration.between(begun, clock.instant());
+    /** How long it has lasted. */
+    synchronized Duration age() {
+        return Duration.between(begun, ended == null ? clock.instant() : ended);
     }
 
     synchronized boolean hasEnded() {
-        return ended;
+        return ended != null;
     }
 
     private void delete(TreeDraft now, Path path) {
@@ -266,7 +267,7 @@ final class Reported implements ReportListener {
 
     @Override
     public synchronized void flush() {
-        if (ended || draft == null) {
+        if (ended != null || draft == null) {
             return;
         }
         try {
@@ -285,8 +286,8 @@ final class Reported implements ReportListener {
     /** The target shows nothing of it any more: nobody knows whether it is still so. */
     @Override
     public synchronized void ended(boolean refused) {
-        if (!ended) {
-            ended = true;
+        if (ended == null) {
+            ended = clock.instant();
             room.close();
             targets.show(backend.target(), backend.name(), model, null, clock.instant());
         }

@@ -23,11 +23,21 @@ public final class StateStream {
     /** The subscription that has repeated a value after it had sent all state. */
     private volatile @Nullable Reported repeating;
 
+    /** Whether the subscription before this one has shown that the device does not sample. */
+    private volatile boolean wasOnChange;
+
     /** One change of a leaf of state; {@code after} is empty if the leaf was deleted. */
     public record Transition(Instant time, Path leaf, String before, String after) {}
 
     void synced(Reported subscription) {
+        wasOnChange = synced != null && !mayBeSampled();
         synced = subscription;
+    }
+
+    /** With other settings, another device may answer, or the same one in another mode. */
+    public void reset() {
+        synced = null;
+        wasOnChange = false;
     }
 
     /** Whether a subscription has sent all state, and has not ended since. The target then shows its newest values. */
@@ -52,7 +62,8 @@ public final class StateStream {
     public boolean mayBeSampled() {
         Reported subscription = synced;
         return subscription != null
-                && (subscription == repeating || subscription.age().compareTo(SAMPLE_INTERVAL_MAX) < 0);
+                && (subscription == repeating
+                        || (!wasOnChange && subscription.age().compareTo(SAMPLE_INTERVAL_MAX) < 0));
     }
 
     /** The values are JSON. */

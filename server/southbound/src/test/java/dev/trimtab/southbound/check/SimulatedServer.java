@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** One target and its device, as a user and a colleague meet them. It takes their steps, and leaves delivery to a {@link CheckRunner}. */
 final class SimulatedServer {
     private static final BackendId ID = CheckStore.ID;
-    private static final Lineage TIMED = new Lineage(false, Revision.NONE, null, true, false, Set.of());
+    private static final Lineage TIMED = new Lineage(false, Revision.NONE, null, true, false, false, Set.of());
 
     /** The steps that are tried while another device answers. A correction is then a person's decision for that device, and an import is refused. */
     private static final Set<Step.Kind> WHILE_EXCHANGED = Set.of(
@@ -367,8 +367,9 @@ final class SimulatedServer {
         var reader = new CheckRunner(runner);
         reader.look();
         Status status = reader.state().status();
-        // No comparison runs while a confirmed commit waits, and the command says so.
-        boolean isSkipped = reader.state().delivery().provisional() != null;
+        // No comparison runs while a confirmed commit waits or a late Set may arrive, and the command says so.
+        boolean isSkipped = reader.state().delivery().provisional() != null
+                || (status.sync().equals("drifted") && status.awaitsLateSet());
         if (status.phase() == Status.Phase.UNREACHABLE
                 || line.isDead()
                 || isSkipped

@@ -71,6 +71,27 @@ class ReportedTest {
         assertThat(stream.mayBeSampled()).isTrue();
     }
 
+    @Test
+    void newSubscriptionIsOnChangeOnlyIfTheOneBeforeHasShownThat() {
+        Reported brief = report("a", 1);
+        brief.synced();
+        brief.ended(false);
+        now = now.plus(Duration.ofHours(1));
+
+        Reported lasting = report("a", 1);
+        lasting.synced();
+        assertThat(stream.mayBeSampled()).isTrue();
+
+        now = now.plus(Duration.ofHours(1));
+        lasting.ended(false);
+        report("a", 1).synced();
+        assertThat(stream.mayBeSampled()).isFalse();
+
+        stream.reset();
+        report("a", 1).synced();
+        assertThat(stream.mayBeSampled()).isTrue();
+    }
+
     private Reported report(String target, int leaves) {
         var reported = new Reported(
                 BackendId.of(new TargetId(target)),

@@ -78,6 +78,7 @@ record CatchUpCheck(Invocation call, Rollout rollout, Subject subject, Verifier 
             answer.put("problem", "it could not go back: " + member.name() + " may still have the change");
             return Optional.empty();
         }
+        RolloutSteps.addNote(answer, "only " + member.name() + " has gone back, and the other targets keep the change");
         long transaction = rollout.undone().getLast();
         Optional<Duration> pause = verifier.awaitRecovery(transaction, waited);
         if (verifier.hasNotRecovered(transaction)) {

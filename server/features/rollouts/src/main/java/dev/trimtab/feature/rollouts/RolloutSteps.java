@@ -125,7 +125,7 @@ public final class RolloutSteps {
                     "");
         }
         if (!hasBaseline(started)) {
-            return isLate(call.since())
+            return subject.verifier().orElseThrow().isBaselineLate(Duration.between(call.since(), call.now()))
                     ? new Done(answer.put("problem", "nothing can be watched at the targets of wave " + wave), "")
                     : new StepFunction.Wait(answer, BASELINE, Verifier.POLL);
         }
@@ -557,7 +557,7 @@ public final class RolloutSteps {
                         : "not ready after going back: " + HealthCheck.names(late));
     }
 
-    private static void addNote(ObjectNode answer, String more) {
+    static void addNote(ObjectNode answer, String more) {
         String note = answer.path("note").asText("");
         answer.put("note", note.isEmpty() ? more : note + "; " + more);
     }

@@ -101,7 +101,11 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
         for (Progress undo : byRollout().get(id)) {
             if (undo.instance().ended() == null || undo.status() == Progress.Status.COMPLETED) {
                 throw Planner.refusal("the rollout " + id + " has an undo already: "
-                        + undo.instance().id());
+                        + undo.instance().id()
+                        + (undo.status() == Progress.Status.FAILED
+                                ? ". That one has failed; 'trimtab rollouts show "
+                                        + undo.instance().id() + "' says why"
+                                : ""));
             }
         }
         return progress;

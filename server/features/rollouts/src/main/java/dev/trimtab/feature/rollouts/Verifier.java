@@ -97,6 +97,12 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
         return !baseline.isBlind() && !baseline.wasThrottled();
     }
 
+    /** Whether a wave has waited long enough for its baseline. */
+    boolean isBaselineLate(Duration waited) {
+        return stored().filter(baseline -> isLate(waited, poll.policy().readyTimeout(), baseline))
+                .isPresent();
+    }
+
     private Optional<Snapshot> stored() {
         return store().baselines.find(poll.instance());
     }

@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 /**
  * Something that a change touches at a target, and that nothing watches.
  *
- * @param part a path of the model; empty for the right to write
+ * @param part a path of the model; empty for the right to write, and {@link #CHANGE} for the change itself
  */
 public record BlindSpot(String target, String part) {
+    static final String CHANGE = "change";
+
     /** Matches the names of nodes with access rules, in a path or in JSON. */
     private static final Pattern ACCESS_RULES = Pattern.compile(
             "[/:\"](aaa|nacm|authorization|login|users?|user-?names?|user-groups?|accounts?|roles?|grpc-servers?)([/\\[]|\":|$)");
@@ -38,6 +40,9 @@ public record BlindSpot(String target, String part) {
                 all.add(new BlindSpot(target, ""));
             }
         });
+        now.gaps().stream()
+                .filter(gap -> gap.text().equals(Snapshot.UNREAD_CHANGE))
+                .forEach(gap -> all.add(new BlindSpot(gap.target(), CHANGE)));
         return all;
     }
 

@@ -65,8 +65,10 @@ public final class HealthReader {
     /** Reads the lists, the alarms and the compliance rules of some targets. Blocks. */
     public HealthReader state(Set<String> names) {
         Instant now = sources.kernel.clock().instant();
-        return read(names, (view, lists) -> {
-            ListReader reader = reader(view, Flaps.before(now, view.snapshot().time(), stream(view)));
+        Inquiries.Survey survey = sources.inquiries.survey(new Inquiries.Question(Set.copyOf(names), null, false));
+        return read(names, survey, (view, lists) -> {
+            ListReader reader =
+                    reader(survey, view, Flaps.before(now, view.snapshot().time(), stream(view)));
             reader.read(lists, Map.of());
             return new Lists(view, reader.checks(), reader.gaps(lists));
         });
@@ -81,7 +83,9 @@ public final class HealthReader {
         Set<String> names = new HashSet<>(baseline.targets().keySet());
         baseline.gaps().forEach(gap -> names.add(gap.target()));
         names.remove(TargetId.SYSTEM.value());
-        return read(names, (view, lists) -> {
+        Inquiries.Survey survey =
+                sources.inquiries.survey(new Inquiries.Question(names, baseline.time(), !countsFalls));
+        return read(names, survey, (view, lists) -> {
             String target = view.snapshot().target().value();
             Map<String, Check> before = baseline.checks(target);
             List<WatchedList> due = lists.stream()
@@ -89,26 +93,25 @@ public final class HealthReader {
                     .filter(list ->
                             !baseline.items(target, list.path).isEmpty() || changes.createsIn(target, list.node))
                     .toList();
-            ListReader reader = reader(view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE);
+            ListReader reader =
+                    reader(survey, view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE);
             reader.read(due, before);
             return new Lists(view, reader.checks(), reader.gaps(due));
         });
     }
 
-    private ListReader reader(TargetView view, Flaps flaps) {
+    private ListReader reader(Inquiries.Survey survey, TargetView view, Flaps flaps) {
         List<BackendController> backends = sources.backends.of(view.snapshot().target());
         return new ListReader(
-                sources.inquiries,
-                view,
-                backends.size() == 1 && backends.getFirst().isDevice(),
-                flaps);
+                survey, view, backends.size() == 1 && backends.getFirst().isDevice(), flaps);
     }
 
     private Function<Instant, List<Transition>> stream(TargetView view) {
         return since -> sources.backends.transitions(view.snapshot().target(), since);
     }
 
-    private HealthReader read(Set<String> names, BiFunction<TargetView, List<WatchedList>, Lists> reading) {
+    private HealthReader read(
+            Set<String> names, Inquiries.Survey survey, BiFunction<TargetView, List<WatchedList>, Lists> reading) {
         Map<LoadedModel, List<WatchedList>> byModel = new HashMap<>();
         Map<TargetId, Supplier<Lists>> reads = new TreeMap<>();
         names.stream()
@@ -121,6 +124,7 @@ public final class HealthReader {
         ask(reads.keySet(), target -> Objects.requireNonNull(reads.get(target)).get())
                 .values()
                 .forEach(this::add);
+        survey.end();
         sources.features.faults().ifPresent(faults -> add(faults.at(reads.keySet())));
         return this;
     }
@@ -205,10 +209,13 @@ public final class HealthReader {
                                 .findLoaded(target)
                                 .map(view -> new RevertedEdits(sources.backends, view.snapshot())
                                         .among(changes.at(target.value())))
-                                .orElse(List.of()))
-                .forEach((target, places) -> {
-                    Map<String, Item> lost =
-                            Maps.toMap(places.stream().map(Path::toString).toList(), _ -> LOST_CHANGE);
+                                .orElse(new RevertedEdits.Found(List.of(), false)))
+                .forEach((target, found) -> {
+                    if (!found.isComplete()) {
+                        gaps.add(new Gap(target.value(), Snapshot.UNREAD_CHANGE));
+                    }
+                    Map<String, Item> lost = Maps.toMap(
+                            found.places().stream().map(Path::toString).toList(), _ -> LOST_CHANGE);
                     checks(target.value())
                             .put("change", new Check(Kind.FAULTS, "The change", HealthGate.DRIFT, "", lost));
                 });

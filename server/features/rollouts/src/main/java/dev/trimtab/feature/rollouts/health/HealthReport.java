@@ -143,6 +143,9 @@ public final class HealthReport {
         if (spot.part().isEmpty()) {
             return "the right to write is not watched";
         }
+        if (spot.part().equals(BlindSpot.CHANGE)) {
+            return Snapshot.UNREAD_CHANGE;
+        }
         boolean isVisible = visibility
                 .apply(spot.target())
                 .filter(one -> one.visible(Path.parse(spot.part())))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the watched lists of one target, once. A list without a fresh reading gets no check. Not thread-safe. */
 final class ListReader {
-    private final Inquiries inquiries;
+    private final Inquiries.Survey survey;
     private final TargetView target;
     private final boolean isDevice;
     private final Flaps flaps;
@@ -27,8 +27,8 @@ final class ListReader {
     private boolean isSilent;
 
     /** @param isDevice whether the target's only backend is a device */
-    ListReader(Inquiries inquiries, TargetView target, boolean isDevice, Flaps flaps) {
-        this.inquiries = inquiries;
+    ListReader(Inquiries.Survey survey, TargetView target, boolean isDevice, Flaps flaps) {
+        this.survey = survey;
         this.target = target;
         this.isDevice = isDevice;
         this.flaps = flaps;
@@ -48,7 +48,7 @@ final class ListReader {
                     })
                     .toList();
             if (!due.isEmpty()) {
-                FreshState state = inquiries.state(target, way, nodes(due));
+                FreshState state = survey.state(target, way, nodes(due));
                 isThrottled |= state.isThrottled();
                 isSilent |= way == Reading.ANSWER && state.view() == null;
                 due.forEach(list -> state.of(list.node).ifPresent(view -> add(list, view, way)));
@@ -76,7 +76,7 @@ final class ListReader {
         Map<String, Item> items = list.items(view, flaps);
         if (way == Reading.ANSWER
                 && items.values().stream().anyMatch(ListReader::hasReturned)
-                && inquiries.isStreaming(target)) {
+                && survey.isStreaming(target)) {
             Map<String, Item> streamed = list.items(target, Flaps.NONE);
             items.replaceAll((entry, item) ->
                     (hasReturned(item) && streamed.getOrDefault(entry, item).tone() == Tone.BAD)
@@ -121,7 +121,9 @@ final class ListReader {
         }
         if (checks.isEmpty()) {
             return List.of("its state, because "
-                    + (lists.isEmpty() ? "its model has no health hints" : "it cannot be read now"));
+                    + (lists.isEmpty()
+                            ? "its model has no health hints"
+                            : "no request for it is answered, and no on-change stream has it"));
         }
         Map<String, Check> read = checks();
         List<String> gaps = new ArrayList<>();
@@ -131,7 +133,8 @@ final class ListReader {
                 addGap(list, check, gaps);
             } else if (read.values().stream().noneMatch(other -> other.title().equals(list.title))
                     && !checks.containsKey(list)) {
-                gaps.add("\"" + list.title + "\", because that cannot be read now");
+                gaps.add("\"" + list.title
+                        + "\", because no request for that is answered, and no on-change stream has it");
             }
         }
         return gaps;

@@ -31,6 +31,7 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
     static final Item DISPUTED = new Item("works by its answer, and not by its stream", Tone.WAITING);
 
     static final String THROTTLED = "its state, because the device limits our calls";
+    static final String UNREAD_CHANGE = "no read shows that the change is still in place";
 
     /** What a check looks at. */
     public enum Kind {

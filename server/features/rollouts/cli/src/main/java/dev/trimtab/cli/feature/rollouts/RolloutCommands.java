@@ -82,8 +82,10 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     @Override
     public List<String> verification(ApiClient api, long transaction) {
         try {
-            return VerificationText.lines(Call.of(RolloutsApi.GET_VERIFICATION, Long.toString(transaction))
-                    .send(api));
+            return VerificationText.lines(
+                    Call.of(RolloutsApi.GET_VERIFICATION, Long.toString(transaction))
+                            .send(api),
+                    List.of());
         } catch (RefusedException e) {
             if (e.problem().status() != 404) {
                 throw e;

@@ -5,6 +5,7 @@ import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,8 @@ final class VerificationText {
 
     private VerificationText() {}
 
-    static List<String> lines(VerificationDto result) {
+    /** @param unverified the targets of the rollout that do not have the change, or have not been compared with it */
+    static List<String> lines(VerificationDto result, List<String> unverified) {
         boolean isUndone = result.outcome().endsWith("recovered");
         var totals = new Table(columns(isUndone, "watched", "before", "after"));
         result.totals()
@@ -56,14 +58,18 @@ final class VerificationText {
         }
         return lines.add("")
                 .addAll(ChangeText.watched(List.of(), result.unwatched()))
-                .add("the verification of transaction {}: {}", result.transaction(), outcome(result))
+                .add("the verification of transaction {}: {}", result.transaction(), outcome(result, unverified))
                 .toList();
     }
 
-    private static String outcome(VerificationDto result) {
+    private static String outcome(VerificationDto result, List<String> unverified) {
+        List<String> caveats = new ArrayList<>(result.blindSpotsOrEmpty());
+        if (!unverified.isEmpty()) {
+            caveats.add("it does not cover " + ChangeText.names(unverified));
+        }
         boolean hasPassed = result.outcome().equals("passed");
-        if (hasPassed && !result.blindSpotsOrEmpty().isEmpty()) {
-            return "passed, but " + String.join(", and ", result.blindSpotsOrEmpty());
+        if (hasPassed && !caveats.isEmpty()) {
+            return "passed, but " + String.join(", and ", caveats);
         }
         return hasPassed && !result.differences().isEmpty()
                 ? "passed: all that was watched still works, but for the differences above"

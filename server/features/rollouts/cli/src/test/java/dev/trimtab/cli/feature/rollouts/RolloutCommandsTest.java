@@ -51,7 +51,9 @@ class RolloutCommandsTest {
         try (var server = new ScriptedServer()) {
             server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
             server.answer("GET /api/v1/rollouts/a1", 200, """
-    {"id": "a1", "kind": "change", "status": "completed", "verification": {"transaction": 9, "outcome": "passed",
+    {"id": "a1", "kind": "change", "status": "catching-up",
+     "waves": [{"name": "all", "status": "done", "clusters": [{"name": "r1", "standing": "ready"}, {"name": "r2", "standing": "absent"}]}],
+     "verification": {"transaction": 9, "outcome": "passed",
      "totals": [], "differences": [], "unwatched": [], "blindSpots": ["nothing under /qos is watched"],
      "created": [{"target": "r1", "what": "Ports up", "path": "/port[name=e9]", "state": "down"}]}}""");
 
@@ -61,7 +63,8 @@ class RolloutCommandsTest {
             assertThat(run.code()).isZero();
             assertThat(run.out())
                     .containsPattern("e9] +r1 +down")
-                    .endsWith("the verification of transaction 9: passed, but nothing under /qos is watched\n");
+                    .endsWith(
+                            "the verification of transaction 9: passed, but nothing under /qos is watched, and it does not cover r2\n");
         }
     }
 
