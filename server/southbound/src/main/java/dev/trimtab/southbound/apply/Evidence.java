@@ -67,8 +67,11 @@ public record Evidence(
                 .filter(node -> plan.places().stream().anyMatch(place -> Nodes.overlap(place, node))
                         && !Nodes.at(plan.to(), node).isEmpty())
                 .toList();
+        List<Path> unknown = Stream.concat(
+                        unwritten.stream(), plan.assumedAbsent().stream().filter(_ -> plan.isUnread()))
+                .toList();
         return new Evidence(
-                List.of(), unwritten, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), basis);
+                List.of(), unknown, plan.leftBehind(), plan.restoration().drifted(), overwritten(plan), basis);
     }
 
     public static List<Path> overwritten(Plan plan) {

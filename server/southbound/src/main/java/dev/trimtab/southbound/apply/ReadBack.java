@@ -227,6 +227,7 @@ public final class ReadBack {
             }
         });
         List<Path> differing = new ArrayList<>(keptOfOthers(plan, present, kept.keySet()));
+        differing.addAll(lostOfOthers(plan, present));
         List<Path> unknown = new ArrayList<>();
         for (Edit.Put edit : comparison.differences()) {
             Path path = edit.path();
@@ -238,8 +239,10 @@ public final class ReadBack {
             } else if (isHash(intended, plan, edit)) {
                 facts.add(Fact.of(Kind.HASHED, path, edit.before()));
             } else if (edit.before() == null && !present.isUnfit(path) && mayBeHidden(path, plan, before, device)) {
-                facts.add(Fact.of(Kind.HIDDEN, path, null));
-                unknown.add(path);
+                if (plan.writes(path)) { // otherwise two waiting changes have cancelled each other, and it is drift
+                    facts.add(Fact.of(Kind.HIDDEN, path, null));
+                    unknown.add(path);
+                }
             } else if (!state.isEnvironment(edit)) {
                 differing.add(path);
             }
@@ -333,13 +336,27 @@ public final class ReadBack {
         return Stream.concat(plan.removed().stream(), replaced)
                 .distinct()
                 .filter(path -> plan.from().stream()
-                        .anyMatch(old -> Nodes.at(old, path).stream()
-                                .anyMatch(node -> Nodes.isEntity(node.instance())
-                                        ? present.configures(node.instance(), reads.areExact())
-                                        : comparison
-                                                .leftovers(old, node)
-                                                .findAny()
-                                                .isPresent())));
+                                .anyMatch(old -> Nodes.at(old, path).stream()
+                                        .anyMatch(node -> Nodes.isEntity(node.instance())
+                                                ? present.configures(node.instance(), reads.areExact())
+                                                : comparison
+                                                        .leftovers(old, node)
+                                                        .findAny()
+                                                        .isPresent()))
+                        || isSameList(path, plan, present));
+    }
+
+    /** Whether a leaf-list is as it was before its delete. It may have had drift, so that no configuration of ours has those values. */
+    private static boolean isSameList(Path deleted, Plan plan, PresentTree present) {
+        return Nodes.instance(plan.to().model(), deleted)
+                .filter(at -> at.schema().kind() == SchemaNode.Kind.LEAF_LIST
+                        && at.schema().defaults().isEmpty())
+                .flatMap(_ -> present.json(plan.to().model(), deleted))
+                .filter(now -> plan.reads()
+                        .shownBefore(deleted, plan.to())
+                        .flatMap(before -> before.json(plan.to().model(), deleted))
+                        .equals(Optional.of(now)))
+                .isPresent();
     }
 
     /** The nodes of others that the plan deletes, and that the device still shows as before. */
@@ -363,6 +380,16 @@ public final class ReadBack {
                         }))
                 .map(Edit::path)
                 .distinct()
+                .toList();
+    }
+
+    /** The entries of others that the plan has moved, and that the device no longer shows. */
+    private static List<Path> lostOfOthers(Plan plan, PresentTree present) {
+        return plan.moved().stream()
+                .filter(entry -> Nodes.at(plan.to(), entry).isEmpty()
+                        && Nodes.isWithin(entry, Set.copyOf(plan.places()))
+                        && !present.isUnreadable(entry)
+                        && present.json(plan.to().model(), entry).isEmpty())
                 .toList();
     }
 

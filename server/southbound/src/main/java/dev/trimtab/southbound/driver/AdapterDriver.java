@@ -270,6 +270,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 Restoration.none(route, List.of()),
                 List.of(),
                 List.of(),
+                List.of(),
                 Map.of(),
                 List.of(),
                 false,

@@ -417,10 +417,7 @@ public final class DevicePreview {
 
     /** Without a read, an undo moves no entry. */
     private static boolean isUnmoved(Node node, Plan plan) {
-        return node.kind() == Kind.ORDER
-                && !plan.places().contains(node.path())
-                && plan.restoration().savings().stream()
-                        .anyMatch(saving -> saving.nodes().isEmpty());
+        return node.kind() == Kind.ORDER && !plan.places().contains(node.path()) && plan.isUnread();
     }
 
     private String restored(Node node, Plan plan) {
@@ -441,8 +438,12 @@ public final class DevicePreview {
                         .map(rest -> value(new String(rest.json(), StandardCharsets.UTF_8)))
                         .map(rest -> tell(
                                 '!', path, UNSAID, rest, " was missing on the device; the values of others in it stay"))
-                        .orElseGet(
-                                () -> tell('-', path, UNSAID, NOTHING, " was missing on the device, and is left out"));
+                        .orElseGet(() -> tell(
+                                '-',
+                                path,
+                                UNSAID,
+                                plan.assumedAbsent().contains(path) ? UNCHANGED : NOTHING,
+                                " was missing on the device, and is left out"));
             case ENTRY -> tell('=', path, UNSAID, Content.of(PreviewLine.Kind.ENTRY), " stays on the device");
             case VALUE ->
                 Nodes.json(present, path).equals(Optional.of(node.text()))
@@ -450,7 +451,7 @@ public final class DevicePreview {
                                 '=',
                                 path,
                                 UNSAID,
-                                plan.writes(path) ? value(node.text()) : UNCHANGED,
+                                plan.writes(path) ? content(node, plan.to()) : UNCHANGED,
                                 " stays on the device")
                         : returns(path, node.text());
         };

@@ -89,6 +89,7 @@ public record ChangePlanner(DeliveryState state, long term) {
                         Stream.concat(diff.places().stream(), ofOthers.stream().map(Node::path))
                                 .toList()),
                 diff.removed(),
+                diff.moved(),
                 leftBehind,
                 List.of(),
                 false,
@@ -108,6 +109,7 @@ public record ChangePlanner(DeliveryState state, long term) {
                     restoration,
                     places,
                     change.deletes(),
+                    List.of(),
                     unrestored(restoration),
                     List.of(),
                     false,
@@ -121,7 +123,16 @@ public record ChangePlanner(DeliveryState state, long term) {
                 .toList();
         var change = new BackendChange(term, hidden, Difference.whole(term, to).replacements(), List.of());
         return new Plan(
-                change, restoration, List.of(Path.ROOT), route.removed(), Map.of(), List.of(), false, reads, null);
+                change,
+                restoration,
+                List.of(Path.ROOT),
+                route.removed(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                false,
+                reads,
+                null);
     }
 
     private static Map<Path, LeftBehind> unrestored(Restoration restoration) {

@@ -137,10 +137,10 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 .collect(Collectors.toSet());
     }
 
-    /** The comparison was with what was sent before, so a node that it wanted gone may stay after all. */
+    /** The comparison was with what was sent before, so the plan may leave a node as it is after all. */
     private List<Edit> corrected(List<Edit> drift, Goal goal, Plan plan) {
         return withRepairs(drift, goal, plan).stream()
-                .filter(edit -> edit instanceof Edit.Put || plan.deletes(edit.path()))
+                .filter(edit -> edit instanceof Edit.Put ? plan.sets(edit.path()) : plan.deletes(edit.path()))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Table;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -12,6 +14,7 @@ import dev.trimtab.engine.tree.Meanings;
 import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
@@ -53,6 +56,9 @@ public final class MergedLists {
     private final Set<Path> unowned = new HashSet<>();
 
     private final Map<Path, RestrictionEdits> restrictions = new HashMap<>();
+
+    /** What the lists had before each change that was never sent, and that writes them as a whole. Nothing is saved for its undo. */
+    private final Table<Revision, Path, List<Object>> beforeUnsent = HashBasedTable.create();
 
     MergedLists(DeliveryState state, TargetSnapshot intended, List<LoggedChange> changes) {
         this.state = state;
@@ -142,10 +148,15 @@ public final class MergedLists {
                 }
                 next.put(path, merged(at, present, before, after, withPrior(at, after, before)));
             } else {
+                if (!state.sent().mayHave(change.revision())) {
+                    beforeUnsent.put(change.revision(), path, present);
+                }
                 next.put(
                         path,
                         Optional.ofNullable(restores.get(path))
                                 .flatMap(node -> values(node, at))
+                                .or(() -> Optional.ofNullable(
+                                        beforeUnsent.get(change.lineage().undone(), path)))
                                 .orElseGet(() -> changed.after().read(at.id()).isPresent()
                                         ? after
                                         : merged(at, present, before, after, after)));

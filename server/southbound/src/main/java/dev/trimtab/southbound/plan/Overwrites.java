@@ -237,13 +237,15 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
     }
 
     /** The values that a second try overwrites, and that none of our configurations has. Somebody may have set them after the first. */
-    Stream<Node> editedSince(PresentTree present, List<TargetSnapshot> sent, Predicate<Path> isRendered) {
+    Stream<Node> editedSince(
+            PresentTree present, List<TargetSnapshot> sent, Predicate<Path> isRendered, Predicate<Path> isRestored) {
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Node> nodes = new LinkedHashMap<>();
         BiPredicate<Instance, Path> note = (at, cause) -> {
             boolean isMerged = at.schema().kind() == SchemaNode.Kind.LEAF_LIST
                     && (isRendered.test(at.path())
                             || (at.path().equals(cause)
+                                    && !isRestored.test(cause)
                                     && changed.after().read(at.id()).isEmpty()));
             boolean isOurs = sent.stream()
                     .anyMatch(one -> one.model().equals(intended.model()) && ChangedNodes.agree(one, shown, at));

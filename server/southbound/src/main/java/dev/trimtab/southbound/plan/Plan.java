@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param places where the change writes or deletes
  * @param removed the nodes that the backend must lack afterwards
+ * @param moved the entries that it deletes and writes again, also those of others
  * @param leftBehind the deleted nodes that stay on the backend
  * @param corrected the drift that it overwrites
  * @param leavesDrift whether the device may differ afterwards, so that it has to be compared
@@ -44,6 +45,7 @@ public record Plan(
         Restoration restoration,
         List<Path> places,
         List<Path> removed,
+        List<Path> moved,
         Map<Path, LeftBehind> leftBehind,
         List<Edit> corrected,
         boolean leavesDrift,
@@ -73,14 +75,35 @@ public record Plan(
                 .anyMatch(path -> Nodes.overlap(path, node));
     }
 
+    /** The nodes whose absence an undo restores, and that the plan does not delete, since it has not seen them at the device. */
+    public List<Path> assumedAbsent() {
+        return restoration.restored().stream()
+                .filter(node -> node.kind() == Kind.ABSENT
+                        && change.removals().noneMatch(path -> Nodes.overlap(path, node.path())))
+                .map(Node::path)
+                .toList();
+    }
+
+    /** Whether the device could not be read for one of its changes. */
+    public boolean isUnread() {
+        return restoration.savings().stream().anyMatch(saving -> saving.nodes().isEmpty());
+    }
+
+    /** Whether it gives a node, or something in it, a value. */
+    boolean sets(Path node) {
+        return !Nodes.at(to(), node).isEmpty()
+                && Stream.concat(
+                                change.replacements().stream().map(BackendChange.Replacement::path),
+                                change.updates().stream().map(BackendChange.Update::path))
+                        .anyMatch(path -> Nodes.overlap(path, node));
+    }
+
     /** A value of others stays where both ends of the route have the same, and where ours is not deleted after all. */
     private boolean reaches(Node value, boolean isGone) {
         if (!isGone) {
             return writes(value.path());
         }
-        return deletes(value.path())
-                || (!Nodes.isWithin(value.path(), value.cause())
-                        && !Nodes.at(to(), value.cause()).isEmpty());
+        return deletes(value.path()) || (!Nodes.isWithin(value.path(), value.cause()) && sets(value.cause()));
     }
 
     /** Whether it deletes at a node, or writes another case of its choice. */
@@ -88,7 +111,7 @@ public record Plan(
         return change.removals().anyMatch(path -> Nodes.overlap(path, node))
                 || Nodes.instance(to().model(), node).stream()
                         .flatMap(at -> Nodes.otherCases(to().model(), at).stream())
-                        .anyMatch(other -> to().read(other.id()).isPresent());
+                        .anyMatch(other -> sets(other.path()));
     }
 
     private boolean creates(Path entry) {
@@ -163,10 +186,11 @@ public record Plan(
     }
 
     public Plan with(BackendChange other) {
-        return new Plan(other, restoration, places, removed, leftBehind, corrected, leavesDrift, reads, services);
+        return new Plan(
+                other, restoration, places, removed, moved, leftBehind, corrected, leavesDrift, reads, services);
     }
 
     public Plan correcting(List<Edit> drift, boolean leavesSome) {
-        return new Plan(change, restoration, places, removed, leftBehind, drift, leavesSome, reads, services);
+        return new Plan(change, restoration, places, removed, moved, leftBehind, drift, leavesSome, reads, services);
     }
 }

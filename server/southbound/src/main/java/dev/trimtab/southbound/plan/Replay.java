@@ -294,6 +294,9 @@ public final class Replay {
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());
+            if (!isFirstTry) {
+                leaveOutGone(change, overwrites.get().changed());
+            }
             restores.replaceAll((_, node) -> node.kind() == Kind.UNKNOWN
                             && isShownAsSent(node, overwrites.get().changed(), present)
                     ? new Node(
@@ -307,6 +310,19 @@ public final class Replay {
         if (!merged.paths().isEmpty()) {
             merge(change, isFirstTry, overwrites.get());
         }
+    }
+
+    /** A retry restores nothing in an entry that somebody had deleted before the first try. It would bring back only a part. */
+    private void leaveOutGone(LoggedChange undo, ChangedNodes changed) {
+        Set<Path> gone = saved(undo.revision()).stream()
+                .flatMap(List::stream)
+                .filter(node -> node.kind() == Kind.ABSENT
+                        && Nodes.at(changed.after(), node.path()).isEmpty()
+                        && Nodes.at(changed.before(), node.path()).stream()
+                                .anyMatch(entry -> Nodes.isEntity(entry.instance())))
+                .map(Node::path)
+                .collect(Collectors.toSet());
+        restores.keySet().removeIf(node -> Nodes.isWithin(node, gone));
     }
 
     private void merge(LoggedChange change, boolean isFirstTry, Overwrites overwrites) {
@@ -327,9 +343,14 @@ public final class Replay {
     /** What somebody has edited since the first try takes the place of what that had saved. */
     private Saving retried(LoggedChange change, Overwrites overwrites, Optional<PresentTree> present) {
         Predicate<Path> isRendered = change.change().rendered();
+        Predicate<Path> isRestored = path -> change.lineage().isUndo()
+                && saved(change.lineage().undone()).stream()
+                        .flatMap(List::stream)
+                        .anyMatch(
+                                node -> node.kind() == Kind.VALUE && node.path().equals(path));
         List<Node> edited = present.stream()
                 .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                        .flatMap(all -> all.editedSince(tree, from, isRendered)))
+                        .flatMap(all -> all.editedSince(tree, from, isRendered, isRestored)))
                 .filter(node -> !change.lineage().merged().contains(node.path()))
                 .toList();
         List<Node> newer = edited.stream()
@@ -505,21 +526,6 @@ public final class Replay {
         });
     }
 
-    /** The leaves that an undo configures. A device that cannot be read is taken to have some value there. */
-    private List<Node> assumed(LoggedChange change) {
-        List<Node> leaves = new ArrayList<>();
-        if (change.lineage().isUndo()) {
-            nodes(change).walk(at -> {
-                if (at.schema().kind() == SchemaNode.Kind.LEAF) {
-                    Nodes.json(intended, at.path())
-                            .ifPresent(json -> leaves.add(new Node(at.path(), Kind.VALUE, json, at.path())));
-                }
-                return true;
-            });
-        }
-        return leaves;
-    }
-
     /** Keeps a node from being deleted, since it is unknown what the device had there. */
     public void leaveAlone(Path node) {
         restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN));
@@ -550,7 +556,7 @@ public final class Replay {
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
         List<Node> surplus = savings.values().stream()
-                .flatMap(saving -> saving.nodes().orElseGet(() -> assumed(saving.change())).stream())
+                .flatMap(saving -> saving.nodes().stream().flatMap(List::stream))
                 .filter(shown -> shown.kind() == Kind.VALUE
                         && from.stream()
                                 .allMatch(one -> Nodes.at(one, shown.path()).isEmpty())

@@ -313,6 +313,11 @@ public final class SharedDeviceDiff {
                 .toList();
     }
 
+    /** The entries that are deleted and written again. */
+    List<Path> moved() {
+        return List.copyOf(moved);
+    }
+
     private Stream<Match> writtenBack() {
         return Stream.concat(
                 deletes.rests().stream()

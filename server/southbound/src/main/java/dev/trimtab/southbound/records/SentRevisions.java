@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +125,19 @@ public record SentRevisions(
             return sending(refused);
         }
         List<Edit> back = TreeEdits.edits(refused.model(), refused.root(), base.root()).stream()
-                .filter(edit -> written.stream().noneMatch(place -> Nodes.overlap(place, edit.path())))
+                .filter(edit -> withOtherCases(refused.model(), edit.path())
+                        .noneMatch(node -> written.stream().anyMatch(place -> Nodes.overlap(place, node))))
                 .toList();
         return new SentRevisions(with(byRevision, Nodes.written(refused, back)), originals, confirmedRevision);
+    }
+
+    /** A write in one case of a choice has removed the others too. */
+    private static Stream<Path> withOtherCases(LoadedModel model, Path node) {
+        return Stream.concat(
+                Stream.of(node),
+                Nodes.instance(model, node).stream()
+                        .flatMap(at -> Nodes.otherCases(model, at).stream())
+                        .map(Instance::path));
     }
 
     /** The backend holds only {@code now}. The store learns that with the result. */

@@ -97,6 +97,19 @@ class DeliveryCheckTest {
             RANGES          | CORRECT | false | value vlan[.=4], lost_answer, change -vlan, prior_import
             RANGES          | CORRECT | false | refusal, service vlan[.=3] vlan[.=5], prior_import, timer
             RANGES          | CORRECT | false | prior_import, value -vlan[.=2], undo 2, timer
+            LEAF            | REPORT | false | lost_answer, change motd=u, colleague motd=c, false_refusal, timer
+            LEAF            | REPORT | false | change motd=u, change -motd, colleague motd=c, ignored_set, correct
+            LEAF            | REPORT | false | change motd=u, colleague -motd, undo 1, failed_read, undo 2
+            LIST            | REPORT | false | change port[a]/text=u, colleague -port[a], lost_answer, undo 1, timer
+            LIST            | REPORT | false | change port[a]/text=u, colleague -port[a], lost_answer, change -port[a]/text, timer
+            LIST            | REPORT | false | import, colleague -port[a], change port[a]/text=u, change port[b]/text=u, undo 2
+            CHOICE          | REPORT | false | import, colleague clock/city=c, refusal, change clock/city=u, undo 2
+            CHOICE          | REPORT | false | import, colleague clock/city=c, false_refusal, change clock/city=u, undo 2
+            LEAF_LIST       | REPORT | false | exchange, change search[.=u], undo 1, value search[.=c], exchange
+            LEAF_LIST       | REPORT | false | change search[.=u], lost_answer, undo 1, colleague search[.=c], timer
+            LEAF_LIST       | REPORT | false | service search[.=s], import, colleague -search[.=a], ignored_set, service search[.=s]
+            RANGES          | REPORT | false | lost_answer, value vlan[.=4], change -vlan, failed_read, timer
+            ORDERED_LIST    | REPORT | false | change rule[a]/action=drop, change rule[u]/action=drop ^rule[u], colleague ^rule[b], ignored_updates, undo 2
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

@@ -34,6 +34,7 @@ final class Promise {
         this.had = round.had();
         List<Statement> statements = round.statements();
         List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
+        round.waiting().forEach(one -> nodes.addAll(one.before().nodes()));
         statements.forEach(one -> nodes.addAll(one.after().values().nodes()));
         nodes.forEach(this::addDifference);
         statements.stream()

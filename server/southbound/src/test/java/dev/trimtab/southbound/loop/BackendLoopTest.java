@@ -146,6 +146,7 @@ class BackendLoopTest {
                 Restoration.none(Route.between(List.of(snapshot(1)), goal.to()), List.of()),
                 List.of(),
                 List.of(),
+                List.of(),
                 Map.of(),
                 List.of(),
                 false,
