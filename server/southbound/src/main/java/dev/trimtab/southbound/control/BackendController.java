@@ -194,6 +194,11 @@ public final class BackendController implements Controller {
         return state().status();
     }
 
+    /** Whether a confirmed commit waits at its device. The device is locked meanwhile, and no comparison runs. */
+    public boolean holdsCommit() {
+        return state().delivery().provisional() != null;
+    }
+
     /** The results of its last comparison; empty until the controller runs. */
     public Optional<Watch.Findings> findings() {
         return Optional.ofNullable(session).map(_ -> state().watch().findings());

@@ -16,6 +16,7 @@ import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.drift.Checked;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -38,10 +39,16 @@ public final class RevertedEdits {
     /** @param isComplete whether the device could be read wherever that was needed */
     public record Found(List<Path> places, boolean isComplete) {}
 
-    /** Compares the target's device with its configuration. Blocks. */
-    public RevertedEdits(Backends backends, TargetSnapshot present) {
+    /** Compares the target's device with its configuration, unless a drift check has done that since a time. Blocks. */
+    public RevertedEdits(Backends backends, TargetSnapshot present, Instant since) {
         this.present = present;
-        List<Checked> checked = backends.drift(present.target());
+        List<Checked> last = backends.lastDrift(present.target());
+        boolean isFresh = !last.isEmpty()
+                && last.stream()
+                        .allMatch(one -> one.drift()
+                                .filter(found -> found.checked().isAfter(since))
+                                .isPresent());
+        List<Checked> checked = isFresh ? last : backends.drift(present.target());
         this.isComplete = checked.stream().allMatch(one -> one.drift().isPresent());
         this.drift = checked.stream()
                 .flatMap(one -> one.drift().stream())

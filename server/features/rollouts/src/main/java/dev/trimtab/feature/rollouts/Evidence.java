@@ -118,13 +118,18 @@ final class Evidence {
 
     /** Whether a target's backend has taken the last transaction, and cannot show that it has. */
     boolean isUnread(TargetId target) {
-        TargetResult answer = answers.get(target);
+        TargetResult answer = lastAnswer(target);
         return answer != null
                 && (answer.status() == TargetResult.Status.NOT_VERIFIED
                         || targets.settings(target).stream()
                                 .flatMap(settings -> settings.backends().values().stream())
                                 .anyMatch(connection -> connection.adapter() == null
                                         && !connection.drift().readsBack()));
+    }
+
+    private @Nullable TargetResult lastAnswer(TargetId target) {
+        Revision undone = cancelled.get(target);
+        return undone == null ? answers.get(target) : ofCancellation(target, undone);
     }
 
     /** The answer to the undo of an unconfirmed transaction, while that undo is the target's newest. */
@@ -163,7 +168,7 @@ final class Evidence {
             return READY;
         }
         Revision undone = cancelled.get(target);
-        TargetResult answer = undone == null ? answers.get(target) : ofCancellation(target, undone);
+        TargetResult answer = lastAnswer(target);
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
         String sync = state.text("sync");
         if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
@@ -181,10 +186,12 @@ final class Evidence {
         if (sync.equals("held")) {
             return new Report("unknown", "its backend is held", isConfirmed && !isOwed);
         }
-        if (sync.equals("unreachable")
-                || !state.text("connection").equals("connected")
-                || state.text("cause").equals(Cause.NO_ANSWER.word())) {
-            return new Report("unknown", "not connected", isConfirmed && !isOwed, true);
+        boolean isConnected = state.text("connection").equals("connected");
+        if (sync.equals("unreachable") || !isConnected || state.text("cause").equals(Cause.NO_ANSWER.word())) {
+            String reason = isConnected
+                    ? "it is connected, and a read or write has failed; 'trimtab targets " + target + "' says why"
+                    : "not connected";
+            return new Report("unknown", reason, isConfirmed && !isOwed, true);
         }
         boolean isVerifiedSince = answer != null
                 && applied >= answer.revision().value()

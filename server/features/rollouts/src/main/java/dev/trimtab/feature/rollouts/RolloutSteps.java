@@ -563,18 +563,19 @@ public final class RolloutSteps {
     }
 
     private void requireUndone(List<Member> updated) throws ProblemException {
-        List<String> keeping = names(updated.stream()
-                .filter(member -> !member.isAbsent()
-                        && member.mayRunChange()
-                        && (rollout.kind() != null || !member.hasChange())));
+        List<Member> keeping = updated.stream()
+                .filter(member ->
+                        !member.isAbsent() && member.mayRunChange() && (rollout.kind() != null || !member.hasChange()))
+                .toList();
         if (!keeping.isEmpty()) {
+            String advice = keeping.stream().allMatch(Member::differs)
+                    ? ". 'trimtab drift TARGET --correct --dry-run' shows what a correction would write"
+                    : ". The server retries the undo, and 'trimtab targets TARGET' says why it waits";
             throw new ProblemException(Problem.standard(
                     "communication",
                     502,
-                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"
-                            + (rollout.kind() == null
-                                    ? ""
-                                    : ". 'trimtab drift TARGET --correct' sends the undo again")));
+                    "it could not go back: " + HealthCheck.names(names(keeping.stream())) + " may still have the change"
+                            + (rollout.kind() == null ? "" : advice)));
         }
     }
 

@@ -102,8 +102,8 @@ record Undos(Kernel kernel, Workflows workflows, Rollouts rollouts, Subjects sub
             if (undo.instance().ended() == null || undo.status() == Progress.Status.COMPLETED) {
                 throw Planner.refusal("the rollout " + id + " has an undo already: "
                         + undo.instance().id()
-                        + (undo.status() == Progress.Status.FAILED
-                                ? ". That one has failed; 'trimtab rollouts show "
+                        + (undo.status() == Progress.Status.FAILED || undo.hasUnreachedMembers()
+                                ? ". Not all targets show it yet; 'trimtab rollouts show "
                                         + undo.instance().id() + "' says why"
                                 : ""));
             }

@@ -146,7 +146,10 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
             return Finding.OPEN;
         }
         if (!unasked.has(Verdict.LOST)) {
-            reader.lostChanges(changes);
+            reader.lostChanges(changes, poll.kernel().clock().instant().minus(waited));
+            if (reader.awaitsConfiguration() && waited.compareTo(poll.policy().readyTimeout()) < 0) {
+                return Finding.OPEN;
+            }
         }
         var whole = new Comparison(
                 baseline, reader.logins(baseline.logins(), Occasion.COMPARISON).snapshot(), gate, changes);

@@ -27,6 +27,9 @@ public record BlindSpot(String target, String part) {
     static List<BlindSpot> of(Changes changes, Snapshot baseline, Snapshot now) {
         List<BlindSpot> all = new ArrayList<>();
         changes.byTarget().forEach((target, edits) -> {
+            if (baseline.gaps().contains(new Snapshot.Gap(target, Snapshot.THROTTLED))) {
+                return; // no change begins with such a baseline, and the next one may watch all of it
+            }
             Set<Path> scopes = scopes(baseline, target);
             edits.stream()
                     .flatMap(edit -> unwatchedPart(edit.path(), scopes))

@@ -196,18 +196,24 @@ public final class HealthReader {
         }
     }
 
-    /** Notes where devices no longer have some changes. Their state then says nothing of those. Blocks. */
-    public HealthReader lostChanges(Changes changes) {
+    /**
+     * Notes where devices no longer have some changes. Their state then says nothing of those. A device that is locked by their
+     * confirmed commit has them as they were read back. Blocks.
+     *
+     * @param since a drift check that is newer counts
+     */
+    public HealthReader lostChanges(Changes changes, Instant since) {
         List<TargetId> devices = changes.byTarget().keySet().stream()
                 .map(TargetId::new)
-                .filter(target -> sources.backends.of(target).stream().allMatch(BackendController::isDevice))
+                .filter(target ->
+                        sources.backends.of(target).stream().allMatch(one -> one.isDevice() && !one.holdsCommit()))
                 .toList();
         ask(
                         devices,
                         target -> sources.kernel
                                 .targets()
                                 .findLoaded(target)
-                                .map(view -> new RevertedEdits(sources.backends, view.snapshot())
+                                .map(view -> new RevertedEdits(sources.backends, view.snapshot(), since)
                                         .among(changes.at(target.value())))
                                 .orElse(new RevertedEdits.Found(List.of(), false)))
                 .forEach((target, found) -> {
@@ -220,6 +226,14 @@ public final class HealthReader {
                             .put("change", new Check(Kind.FAULTS, "The change", HealthGate.DRIFT, "", lost));
                 });
         return this;
+    }
+
+    /** Whether the configuration of a device could not be read, although it is one that can be. */
+    public boolean awaitsConfiguration() {
+        return gaps.stream()
+                .filter(gap -> gap.text().equals(Snapshot.UNREAD_CHANGE))
+                .flatMap(gap -> sources.backends.of(new TargetId(gap.target())).stream())
+                .anyMatch(device -> device.connection().drift().readsBack());
     }
 
     /** Takes the present connections to some targets for their logins, which costs no time. */

@@ -123,7 +123,7 @@ final class ListReader {
             return List.of("its state, because "
                     + (lists.isEmpty()
                             ? "its model has no health hints"
-                            : "no request for it is answered, and no on-change stream has it"));
+                            : "no request for it is answered, and no on-change stream has had it for five minutes"));
         }
         Map<String, Check> read = checks();
         List<String> gaps = new ArrayList<>();
@@ -133,8 +133,9 @@ final class ListReader {
                 addGap(list, check, gaps);
             } else if (read.values().stream().noneMatch(other -> other.title().equals(list.title))
                     && !checks.containsKey(list)) {
-                gaps.add("\"" + list.title
-                        + "\", because no request for that is answered, and no on-change stream has it");
+                gaps.add(
+                        "\"" + list.title
+                                + "\", because no request for that is answered, and no on-change stream has had it for five minutes");
             }
         }
         return gaps;

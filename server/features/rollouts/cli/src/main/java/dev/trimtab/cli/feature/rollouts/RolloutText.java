@@ -26,7 +26,6 @@ final class RolloutText {
     private static final int LISTED_MAX = 30;
 
     private static final Set<String> UNREMARKABLE = Set.of("ready", "pending", "updating", "rolled-back");
-    private static final Set<String> UNVERIFIED = Set.of("pending", "absent", "held", "failed");
 
     private RolloutText() {}
 
@@ -168,12 +167,10 @@ final class RolloutText {
                 .filter(Table::hasRows)
                 .forEach(table -> lines.add("").addAll(table.lines()));
         VerificationDto verification = rollout.verification();
-        List<String> unverified = rollout.wavesOrEmpty().stream()
+        List<RolloutClusterDto> members = rollout.wavesOrEmpty().stream()
                 .flatMap(wave -> wave.clusters().stream())
-                .filter(one -> UNVERIFIED.contains(one.standing()))
-                .map(RolloutClusterDto::name)
                 .toList();
-        return lines.addAll(verification == null ? List.of() : VerificationText.lines(verification, unverified))
+        return lines.addAll(verification == null ? List.of() : VerificationText.lines(verification, members))
                 .toList();
     }
 }

@@ -3,12 +3,14 @@ package dev.trimtab.cli.feature.rollouts;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.rollouts.RolloutClusterDto;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,8 @@ final class VerificationText {
 
     private VerificationText() {}
 
-    /** @param unverified the targets of the rollout that do not have the change, or have not been compared with it */
-    static List<String> lines(VerificationDto result, List<String> unverified) {
+    /** @param members those of its rollout */
+    static List<String> lines(VerificationDto result, List<RolloutClusterDto> members) {
         boolean isUndone = result.outcome().endsWith("recovered");
         var totals = new Table(columns(isUndone, "watched", "before", "after"));
         result.totals()
@@ -58,12 +60,17 @@ final class VerificationText {
         }
         return lines.add("")
                 .addAll(ChangeText.watched(List.of(), result.unwatched()))
-                .add("the verification of transaction {}: {}", result.transaction(), outcome(result, unverified))
+                .add("the verification of transaction {}: {}", result.transaction(), outcome(result, members))
                 .toList();
     }
 
-    private static String outcome(VerificationDto result, List<String> unverified) {
+    private static String outcome(VerificationDto result, List<RolloutClusterDto> members) {
         List<String> caveats = new ArrayList<>(result.blindSpotsOrEmpty());
+        List<String> failed = names(members, Set.of("failed"));
+        List<String> unverified = names(members, Set.of("pending", "absent", "held"));
+        if (!failed.isEmpty()) {
+            caveats.addFirst("the change has failed at " + ChangeText.names(failed));
+        }
         if (!unverified.isEmpty()) {
             caveats.add("it does not cover " + ChangeText.names(unverified));
         }
@@ -74,6 +81,13 @@ final class VerificationText {
         return hasPassed && !result.differences().isEmpty()
                 ? "passed: all that was watched still works, but for the differences above"
                 : OUTCOMES.getOrDefault(result.outcome(), result.outcome());
+    }
+
+    private static List<String> names(List<RolloutClusterDto> members, Set<String> standings) {
+        return members.stream()
+                .filter(one -> standings.contains(one.standing()))
+                .map(RolloutClusterDto::name)
+                .toList();
     }
 
     /** The path of an entry says what it is. An alarm or a rule also needs its name. */

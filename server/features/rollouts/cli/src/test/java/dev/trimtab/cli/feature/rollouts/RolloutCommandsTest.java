@@ -52,7 +52,8 @@ class RolloutCommandsTest {
             server.answer("GET /api/v1/rollouts?deployment=a1&limit=1000", 200, "{\"total\": 0, \"rollouts\": []}");
             server.answer("GET /api/v1/rollouts/a1", 200, """
     {"id": "a1", "kind": "change", "status": "catching-up",
-     "waves": [{"name": "all", "status": "done", "clusters": [{"name": "r1", "standing": "ready"}, {"name": "r2", "standing": "absent"}]}],
+     "waves": [{"name": "all", "status": "done", "clusters": [{"name": "r1", "standing": "ready"}, {"name": "r2", "standing": "absent"},
+       {"name": "r3", "standing": "failed"}]}],
      "verification": {"transaction": 9, "outcome": "passed",
      "totals": [], "differences": [], "unwatched": [], "blindSpots": ["nothing under /qos is watched"],
      "created": [{"target": "r1", "what": "Ports up", "path": "/port[name=e9]", "state": "down"}]}}""");
@@ -64,7 +65,7 @@ class RolloutCommandsTest {
             assertThat(run.out())
                     .containsPattern("e9] +r1 +down")
                     .endsWith(
-                            "the verification of transaction 9: passed, but nothing under /qos is watched, and it does not cover r2\n");
+                            "the verification of transaction 9: passed, but the change has failed at r3, and nothing under /qos is watched, and it does not cover r2\n");
         }
     }
 
