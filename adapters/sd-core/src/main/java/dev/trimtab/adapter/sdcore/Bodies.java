@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the bodies of slices and groups, as the adapter sends them and as a core gives them back. */
 final class Bodies {
@@ -18,8 +19,11 @@ final class Bodies {
     static final String GROUPS = "site-device-group";
     static final String DOMAIN = "ip-domain-name";
 
+    static final String DNNS = "ip-domains";
+    static final String ONLY_DNN = "ip-domain-expanded";
+
     /** The two forms in which a group gets its network; each core keeps the one that it knows. */
-    static final List<String> NETWORKS = List.of("/ip-domains/0", "/ip-domain-expanded");
+    static final List<String> NETWORKS = List.of("/" + DNNS + "/0", "/" + ONLY_DNN);
 
     /** What of a group's network the SMF keeps once for each slice and DNN. */
     static final List<String> POOL = List.of("ue-ip-pool", "dns-primary", "mtu");
@@ -51,6 +55,17 @@ final class Bodies {
                 .valueStream()
                 .map(JsonNode::asText)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** A group's networks, one for each DNN, in either form. */
+    static List<JsonNode> networks(JsonNode group) {
+        return (group.has(DNNS) ? group.path(DNNS).valueStream() : Stream.of(group.path(ONLY_DNN)))
+                .filter(JsonNode::isObject)
+                .toList();
+    }
+
+    static String dnn(JsonNode network) {
+        return network.path("dnn").asText();
     }
 
     /** A member of a group's network. */

@@ -23,9 +23,8 @@ import java.util.Set;
  */
 final class CoreCheck {
     private static final JsonNode NOTHING = MissingNode.getInstance();
-    private static final String HOLDS_UP =
-            ". Until this is mended or undone, nothing of this or any later change of the target"
-                    + " reaches the core, except that SIM cards lose their service when they are disabled";
+    static final String HOLDS_UP = ". Until this is mended or undone, nothing of this or any later change of the target"
+            + " reaches the core, except that SIM cards lose their service when they are disabled";
 
     private final CoreObjects objects;
     private final URI core;

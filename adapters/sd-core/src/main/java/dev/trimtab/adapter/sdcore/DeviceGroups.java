@@ -26,8 +26,8 @@ final class DeviceGroups {
         imsis(site, group).forEach(body.putArray("imsis")::add);
         body.put(Bodies.DOMAIN, domain.text("ip-domain-id")).put("site-info", site.text("site-id"));
         ObjectNode network = network(root, group, domain);
-        body.putArray("ip-domains").add(network);
-        body.set("ip-domain-expanded", network.deepCopy());
+        body.putArray(Bodies.DNNS).add(network);
+        body.set(Bodies.ONLY_DNN, network.deepCopy());
         return body;
     }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Speaks to the configuration interfaces of cores and user planes. Thread-safe; calls block. */
 final class SdCoreClient implements SystemClient {
     /** The two forms in which a group gets its network; each core keeps the one that it knows. */
-    private static final Set<String> NETWORKS = Set.of("ip-domains", "ip-domain-expanded");
+    private static final Set<String> NETWORKS = Set.of(Bodies.DNNS, Bodies.ONLY_DNN);
 
     private final JsonHttp http;
     private final Subscribers subscribers;
@@ -53,7 +53,8 @@ final class SdCoreClient implements SystemClient {
     private volatile @Nullable Attached attached;
 
     /** The parts that need the kit's context. */
-    private record Attached(ClientContext context, CoreKeys keys, OldSessions sessions, UsedMasks masks) {}
+    private record Attached(
+            ClientContext context, CoreKeys keys, OldSessions sessions, UsedMasks masks, SharedGroups groups) {}
 
     SdCoreClient(JsonHttp http, Subscribers subscribers, Listings listings, Duration timeoutPerSubscriber) {
         this.listings = listings;
@@ -73,11 +74,19 @@ final class SdCoreClient implements SystemClient {
                 context,
                 new CoreKeys(http, listings, context),
                 new OldSessions(context.storage(), objects, subscribers),
-                new UsedMasks(context.storage(), objects));
+                new UsedMasks(context.storage(), objects),
+                new SharedGroups(context, objects));
     }
 
     private Attached attached() {
         return Objects.requireNonNull(attached, "not attached");
+    }
+
+    /** Returns empty unless the object is a device group and the client is attached. */
+    private Optional<SharedGroups> sharedGroups(ObjectKey key) {
+        return Optional.ofNullable(attached)
+                .filter(_ -> key.kind().equals(Kinds.DEVICE_GROUP))
+                .map(Attached::groups);
     }
 
     private CoreKeys keys() {
@@ -100,6 +109,8 @@ final class SdCoreClient implements SystemClient {
         newKeys.forEach((from, to) -> {
             if (from.kind().equals(Kinds.NETWORK_SLICE)) {
                 attached().sessions().reroute(from.endpoint(), to.endpoint());
+            } else if (from.kind().equals(Kinds.DEVICE_GROUP)) {
+                attached().groups().reroute(from, to);
             }
         });
     }
@@ -112,6 +123,7 @@ final class SdCoreClient implements SystemClient {
     @Override
     public void check(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
         new CoreCheck(objects, endpoint, puts, deletes).run();
+        attached().groups().check(puts);
         if (Stream.concat(puts.stream().map(WantedObject::key), deletes.stream())
                 .anyMatch(key ->
                         key.kind().equals(Kinds.DEVICE_GROUP) || key.kind().equals(Kinds.NETWORK_SLICE))) {
@@ -133,6 +145,7 @@ final class SdCoreClient implements SystemClient {
         String text = CorePreview.of(objects, endpoint, puts, deletes);
         try {
             new CoreCheck(objects, endpoint, puts, deletes).run();
+            attached().groups().check(puts);
             return Optional.of(text);
         } catch (BackendUnavailableException e) {
             return Optional.of(text + "Not compared with the other slices of the core: " + e.reason() + "\n");
@@ -181,6 +194,15 @@ final class SdCoreClient implements SystemClient {
                 throw e;
             }
         }
+        if (!SharedGroups.isTranslated(group.body())) {
+            sharedGroups(group.key()).ifPresent(all -> all.forget(group.key())); // others have their group back
+        }
+    }
+
+    @Override
+    public void release(ObjectKey key, Optional<WantedObject> original) throws BackendException {
+        SystemClient.super.release(key, original);
+        sharedGroups(key).ifPresent(all -> all.forget(key));
     }
 
     private void serveBystanders(ObjectKey written, JsonNode body) throws BackendException {
@@ -218,6 +240,16 @@ final class SdCoreClient implements SystemClient {
     }
 
     private void write(ObjectKey key, JsonNode body, boolean isKnown, Duration longer) throws BackendException {
+        Optional<SharedGroups> groups = sharedGroups(key);
+        if (groups.isPresent()) {
+            groups.get().write(key, body, merged -> send(key, merged, isKnown, longer));
+            keys().known().unserved(key.endpoint()).removeAll(Bodies.imsis(body));
+        } else {
+            send(key, body, isKnown, longer);
+        }
+    }
+
+    private void send(ObjectKey key, JsonNode body, boolean isKnown, Duration longer) throws BackendException {
         boolean isReplaced = isKnown && key.kind().isReadable();
         Answer answer = http.sendSlow(isReplaced ? "PUT" : "POST", Kinds.uri(key), body, longer);
         if (isReplaced && (answer.status() == 404 || answer.status() == 405)) {
@@ -227,10 +259,6 @@ final class SdCoreClient implements SystemClient {
         }
         listings.expire(key.endpoint());
         answer.orRefuse(key.toString());
-        Attached parts = attached;
-        if (parts != null && key.kind().equals(Kinds.DEVICE_GROUP)) {
-            parts.keys().known().unserved(key.endpoint()).removeAll(Bodies.imsis(body));
-        }
     }
 
     @Override
@@ -249,7 +277,14 @@ final class SdCoreClient implements SystemClient {
             registrations.put(key, MissingNode.getInstance());
             return;
         }
-        remove(key, provisioning.ofDelete(key));
+        Optional<SharedGroups> groups = sharedGroups(key);
+        Optional<ObjectNode> remainder = groups.isPresent() ? groups.get().remainder(key) : Optional.empty();
+        if (remainder.isPresent()) {
+            write(key, remainder.get(), true, provisioning.ofDelete(key));
+        } else {
+            remove(key, provisioning.ofDelete(key));
+            groups.ifPresent(all -> all.forget(key));
+        }
         foreignImsis.forget(key);
         provisioning.noteDeleted(key);
         listings.expire(key.endpoint());
@@ -357,7 +392,7 @@ final class SdCoreClient implements SystemClient {
         }
         Set<String> otherForms = new HashSet<>(NETWORKS);
         otherForms.removeIf(held::has);
-        return SystemClient.super.isHeld(body.deepCopy().without(otherForms), held);
+        return SystemClient.super.isHeld(body.deepCopy().without(otherForms), SharedGroups.withDnnsOf(sent, held));
     }
 
     @Override

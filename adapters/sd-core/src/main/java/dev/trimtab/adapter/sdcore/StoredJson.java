@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One JSON object for each core, in the adapter's storage. A failed write is logged, and holds up no change. Thread-safe. */
+/** One JSON object for each address, such as a core's, in the adapter's storage. A failed write is logged, and holds up no change. Thread-safe. */
 final class StoredJson {
     private static final Logger log = LoggerFactory.getLogger(StoredJson.class);
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -165,19 +165,20 @@ class SdCoreBackendTest {
     }
 
     @Test
-    void aCoreThatDidNotAnswerGetsOneAttemptTheNextTime() throws Exception {
+    void aCoreThatDoesNotAnswerGetsOneReadEachTimeAndNoWrite() throws Exception {
         beImpatient();
         await().ignoreExceptions().untilAsserted(this::apply);
-        int before = core.reads() + core.writes();
+        int reads = core.reads();
+        int writes = core.writes();
         at("/onf-site:site/0/ip-domain/0").put("dnn", "pictures");
         core.delay(Duration.ofSeconds(2));
         assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(this::apply);
-        int requests = core.reads() + core.writes();
-        assertThat(requests - before).isEqualTo(SETTINGS.attemptsMax());
+        assertThat(core.reads()).isEqualTo(reads + 1);
 
         assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(this::apply);
 
-        assertThat(core.reads() + core.writes()).isEqualTo(requests + 1);
+        assertThat(core.reads()).isEqualTo(reads + 2);
+        assertThat(core.writes()).isEqualTo(writes);
     }
 
     @Test
