@@ -17,6 +17,12 @@ locals {
     [for node in local.given.cluster_nodes : [for taint in node.taints : tolist(setsubtract(keys(taint), ["key", "value", "effect"]))]],
   ]))
 
+  # The kubelet does not start with other labels of kubernetes.io or k8s.io than these.
+  kubelet_labels = "^(.*[.])?(kubelet|node)[.]kubernetes[.]io/|^kubernetes[.]io/(hostname|os|arch)$|^beta[.]kubernetes[.]io/(instance-type|os|arch)$|^(topology|failure-domain[.]beta)[.]kubernetes[.]io/(region|zone)$"
+  reserved_labels = flatten([for name, node in var.cluster_nodes : [
+    for key in keys(node.labels) : "${key} of ${name}" if can(regex("^(.*[.])?(kubernetes|k8s)[.]io/", key)) && !can(regex(local.kubelet_labels, key))
+  ]])
+
   is_server = { for name, node in var.cluster_nodes : name => contains(node.roles, "etcd") || contains(node.roles, "controlplane") }
   logins = { for name, node in var.cluster_nodes : name => {
     login = node.user == null ? node.host : "${node.user}@${node.host}"
@@ -64,6 +70,10 @@ resource "terraform_data" "checks" {
     precondition {
       condition     = length(local.unused) == 0
       error_message = "This module would ignore ${join(", ", local.unused)}."
+    }
+    precondition {
+      condition     = length(local.reserved_labels) == 0
+      error_message = "The kubelet does not start with the label ${join(", ", local.reserved_labels)}. Remove it, and set it with kubectl after the installation."
     }
     precondition {
       condition     = length(local.servers) > 0

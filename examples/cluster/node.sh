@@ -4,10 +4,18 @@
 #   node.sh install             installs what main.tf says in TYPE, VERSION and CONFIG. The node joins one of the SERVERS that has started.
 #                               If none has, it begins a cluster, unless CREDENTIALS names existing credentials.
 #   node.sh credentials FOLDER  writes the files ca.crt and token of a service account for Trimtab
+#
+# NODE_TIMEOUT limits each SSH session. The default is 20m.
 set -euo pipefail
 
 # as_root LOGIN: runs the script on standard input.
-as_root() { ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new ${KEY:+-i "$KEY"} -- "$1" sudo bash -euo pipefail; }
+# systemd waits without a limit for an RKE2 that cannot start, and the job holds the lock of its state meanwhile.
+as_root() {
+    local limit=${NODE_TIMEOUT:-20m} status=0
+    timeout --foreground "$limit" ssh -o BatchMode=yes -o StrictHostKeyChecking=accept-new ${KEY:+-i "$KEY"} -- "$1" sudo bash -euo pipefail || status=$?
+    [ "$status" -ne 124 ] || echo "$1 has not finished within $limit. Run there: journalctl -u rke2-server -u rke2-agent" >&2
+    return "$status"
+}
 
 case $1 in
     install)

@@ -18,6 +18,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 
 /** The constraints of the model {@code provisioning}, on its example site. A path without a leading slash is below that site. */
 class ProvisioningModelTest {
+    private static final String NODE = "cluster[name=berlin-production]/node[name=node1]";
     private static final ExampleSite ONE = new ExampleSite();
     private static final ExampleSite MANY = crowded(Scale.of(100, 1000));
 
@@ -72,6 +73,39 @@ class ProvisioningModelTest {
         assertThat(incremental.violations()).extracting(Violation::message).anyMatch(each -> each.startsWith(message));
         assertThat(whole.violations()).extracting(Violation::message).anyMatch(each -> each.startsWith(message));
         assertThat(incremental.indexes().holdsTheSame(whole.indexes())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node-role.kubernetes.io/worker, 1",
+        "kubernetes.io/role, 1",
+        "node-restriction.kubernetes.io/rack, 1",
+        "topology.kubernetes.io/rack, 1",
+        "k8s.io/a, 1",
+        "topology.kubernetes.io/zone, 0",
+        "node.kubernetes.io/pool, 0",
+        "a.kubelet.kubernetes.io/b, 0",
+        "kubernetes.io/hostname, 0",
+        "cluster.x-k8s.io/a, 0"
+    })
+    void refusesNodeLabelsThatStopTheKubelet(String name, int violations) {
+        DataTreeCandidate change = ONE.change(full(NODE + "/label[name=" + name + "]"), "{'value':'a'}");
+
+        assertThat(VALIDATOR.validate(ONE.indexes(), change).violations()).hasSize(violations);
+    }
+
+    @Test
+    void storedReservedLabelBlocksNothingElseAndOtherInstallersTakeIt() {
+        var site = new ExampleSite();
+        site.putUnchecked(full(NODE + "/label[name=node-role.kubernetes.io/worker]"), "{'value':'true'}");
+
+        site.put(full(NODE + "/label[name=rack]"), "{'value':'a'}");
+        site.put(full(NODE + "/label[name=node-role.kubernetes.io/worker]/value"), "'yes'");
+        site.put(full("cluster[name=berlin-production]/installer"), "'none'");
+        site.put(full(NODE + "/label[name=node-role.kubernetes.io/edge]"), "{'value':'true'}");
+
+        DataTreeCandidate back = site.change(full("cluster[name=berlin-production]/installer"), "'rancher'");
+        assertThat(VALIDATOR.validate(site.indexes(), back).violations()).hasSize(2);
     }
 
     @Test
