@@ -166,15 +166,18 @@ public final class KubeClient implements AutoCloseable {
         return list(kind, namespace, options(selector));
     }
 
-    /** The events about an object that have a reason, such as {@code FailedCreate}. Kubernetes keeps them for an hour. */
-    public List<ObjectNode> events(JsonNode object, String reason) throws BackendException {
+    /** The events about an object that have one of some reasons, such as {@code FailedCreate}. Kubernetes keeps them for an hour. */
+    public List<ObjectNode> events(JsonNode object, String... reasons) throws BackendException {
         var options = new ListOptions();
         options.setFieldSelector(
-                "involvedObject.uid=" + object.at("/metadata/uid").asText() + ",reason=" + reason);
+                "involvedObject.uid=" + object.at("/metadata/uid").asText());
         return list(
-                KubeKind.namespaced("v1", "Event"),
-                object.at("/metadata/namespace").asText(),
-                options);
+                        KubeKind.namespaced("v1", "Event"),
+                        object.at("/metadata/namespace").asText(),
+                        options)
+                .stream()
+                .filter(event -> List.of(reasons).contains(event.path("reason").asText()))
+                .toList();
     }
 
     private List<ObjectNode> list(KubeKind kind, String namespace, ListOptions options) throws BackendException {

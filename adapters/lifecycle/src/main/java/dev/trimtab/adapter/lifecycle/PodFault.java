@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,12 +25,14 @@ record PodFault(Cause cause, String text) {
 
     private static final Duration RUNS_AFTER_CRASH = Duration.ofMinutes(1);
 
-    /** The causes are ordered from the least to the most informative. */
+    private static final int WARNING_CHARACTERS_MAX = 300;
+
+    /** The causes are ordered from the least to the most informative. An evicted pod stays listed long after its replacement has come. */
     enum Cause {
         UNREADABLE,
+        EVICTED,
         STARTING,
         NOT_READY,
-        EVICTED,
         NO_NODE,
         NOT_CREATED,
         CANNOT_START,
@@ -60,6 +63,21 @@ record PodFault(Cause cause, String text) {
                     Cause.NO_NODE, "fits on no node: " + why.replaceFirst("(?s)(?<=\\.) .*preemption:.*", ""));
         }
         return Optional.of(fault.named(pod));
+    }
+
+    /** For a pod that has not started, after a warning about its volumes or its sandbox. */
+    static PodFault ofWarning(JsonNode pod, JsonNode event) {
+        // Multus appends its configuration, and each attempt has a new sandbox ID.
+        String message = event.path("message")
+                .asText()
+                .replaceFirst("(?s)\\s*': StdinData: .*", "")
+                .replaceAll("[0-9a-f]{64}", "ID");
+        String cause = Ascii.truncate(
+                message.contains(": ") ? lastClause(message) : ": " + message, WARNING_CHARACTERS_MAX, "...");
+        return new PodFault(
+                        Cause.CANNOT_START,
+                        "has not started after " + event.path("reason").asText() + cause)
+                .named(pod);
     }
 
     /**

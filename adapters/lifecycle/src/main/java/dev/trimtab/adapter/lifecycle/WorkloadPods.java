@@ -21,13 +21,17 @@ import java.util.stream.Stream;
  */
 record WorkloadPods(KubeClient client, Workload workload, JsonNode live) {
     private static final KubeKind POD = KubeKind.namespaced("v1", "Pod");
+    private static final Comparator<JsonNode> NEWEST_LAST =
+            Comparator.comparing(event -> event.path("lastTimestamp").asText());
+    /** Each pod's events take one request. */
+    private static final int PODS_WITH_EVENTS_MAX = 3;
 
     /** A login that may not read pods still gets the workload's health. */
     Optional<PodFault> worstFault() throws BackendException {
         try {
             List<ObjectNode> pods = pods();
             return Stream.concat(
-                            notCreated(pods.size()).stream(),
+                            Stream.concat(notCreated(pods.size()).stream(), notPrepared(pods).stream()),
                             pods.stream()
                                     .flatMap(pod -> PodFault.of(pod).map(fault -> withRemedy(fault, pod)).stream()))
                     .max(PodFault.WORST_LAST);
@@ -73,13 +77,36 @@ record WorkloadPods(KubeClient client, Workload workload, JsonNode live) {
     private Optional<PodFault> notCreated(int pods) throws BackendException {
         Optional<? extends JsonNode> refusal = PodFault.condition(live, "ReplicaFailure", "True");
         if (!is("Deployment") && pods < workload.wanted(live)) {
-            refusal = client.events(live, "FailedCreate").stream()
-                    .max(Comparator.comparing(
-                            event -> event.path("lastTimestamp").asText()));
+            refusal = client.events(live, "FailedCreate").stream().max(NEWEST_LAST);
         }
         return refusal.map(one -> new PodFault(
                 Cause.NOT_CREATED,
                 "a pod cannot be created: " + one.path("message").asText().replaceFirst("^.*? is forbidden: ", "")));
+    }
+
+    /** Only events report a volume or a network that is missing. They are outdated once the pod has its sandbox. */
+    private Optional<PodFault> notPrepared(List<ObjectNode> pods) throws BackendException {
+        List<ObjectNode> waiting = pods.stream()
+                .filter(pod -> PodFault.of(pod)
+                                .filter(fault -> fault.cause() == Cause.STARTING)
+                                .isPresent()
+                        && PodFault.condition(pod, "PodReadyToStartContainers", "True")
+                                .isEmpty())
+                .limit(PODS_WITH_EVENTS_MAX)
+                .toList();
+        try {
+            for (ObjectNode pod : waiting) {
+                Optional<ObjectNode> warning =
+                        client.events(pod, "FailedAttachVolume", "FailedMount", "FailedCreatePodSandBox").stream()
+                                .max(NEWEST_LAST);
+                if (warning.isPresent()) {
+                    return Optional.of(withRemedy(PodFault.ofWarning(pod, warning.get()), pod));
+                }
+            }
+        } catch (BackendRefusedException _) {
+            // A login that may not list events still gets the faults in the pods' status.
+        }
+        return Optional.empty();
     }
 
     /** An ordered StatefulSet waits for a pod to be ready before it replaces it, even if the pod's template has been rolled back. */
