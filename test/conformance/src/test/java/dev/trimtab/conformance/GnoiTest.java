@@ -215,6 +215,33 @@ class GnoiTest {
     }
 
     @Test
+    void forceOverridesTheDevicesChecksAndStillNeedsTheConfirmation() {
+        connect(device.port(), "");
+        device.system().react(Reaction.REFUSES_WITHOUT_FORCE);
+        assertRefused(reboot(confirmation(), 600), 409, "an upgrade is running");
+
+        String confirmation =
+                call("reboot", "{'force':true}").body().path("confirmation").asText();
+        assertThat(device.system().reboots()).isEmpty();
+
+        assertThat(call("reboot", "{'force':true,'confirmation':'%s'}".formatted(confirmation))
+                        .status())
+                .isEqualTo(200);
+        assertThat(device.system().reboots()).hasSize(1);
+    }
+
+    @Test
+    void pingInANetworkInstanceSaysThatTheDeviceMayIgnoreIt() {
+        connect(device.port(), "");
+
+        JsonNode output = call("ping", "{'destination':'127.0.0.9','network-instance':'mgmt'}")
+                .body();
+
+        assertThat(output.path("received").asInt()).isEqualTo(3);
+        assertThat(output.path("caveat").asText()).contains("ignored network-instance");
+    }
+
+    @Test
     void pendingCommitOfAnyTargetAtTheAddressRefusesAReboot() {
         String first = connect(device.port(), "");
         connect(device.port(), ",'drift':'adopt'");

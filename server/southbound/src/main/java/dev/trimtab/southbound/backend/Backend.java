@@ -323,8 +323,12 @@ public interface Backend extends AutoCloseable {
 
     /** The operations of gNOI's System service. Any thread may call them, and they fail with a {@code FailureException}. */
     interface Gnoi {
-        /** Tells the device to reboot. After a failure of the kind {@code ActionFailed}, it may reboot all the same. */
-        void reboot(String reason);
+        /**
+         * Tells the device to reboot. After a failure of the kind {@code ActionFailed}, it may reboot all the same.
+         *
+         * @param force whether the device skips its own checks
+         */
+        void reboot(String reason, boolean force);
 
         /** Takes the input of the action {@code ping} in the model {@code system}, and returns its output. */
         JsonNode ping(JsonNode input);

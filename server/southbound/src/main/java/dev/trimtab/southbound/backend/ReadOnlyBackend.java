@@ -49,7 +49,7 @@ public final class ReadOnlyBackend implements Backend {
     public Optional<Gnoi> gnoi() {
         return device.gnoi().map(service -> new Gnoi() {
             @Override
-            public void reboot(String reason) {
+            public void reboot(String reason, boolean force) {
                 throw refusal(target);
             }
 

@@ -204,8 +204,10 @@ public final class DeviceActions {
         private static void send(Backend.Gnoi service, ActionCall call, Instant expectedBack, List<Runnable> undos) {
             JsonNode reason = call.input().path("reason");
             try {
-                service.reboot((reason.isMissingNode() ? "" : reason.asText() + "; ") + "requested by "
-                        + call.principal().subject() + " through Trimtab");
+                service.reboot(
+                        (reason.isMissingNode() ? "" : reason.asText() + "; ") + "requested by "
+                                + call.principal().subject() + " through Trimtab",
+                        call.input().path("force").asBoolean());
             } catch (FailureException e) {
                 if (e.failure() instanceof Failure.ActionFailed(String message, boolean isUnanswered)) {
                     throw new Failure.ActionFailed(

@@ -28,12 +28,16 @@ record GnoiSystem(GnmiConnection connection) implements Backend.Gnoi {
 
     private static final int PING_RESPONSES_MAX = 1000;
 
+    private static final String VRF_CAVEAT = "The device does not say which network instance it has used."
+            + " If its gNOI is older than October 2023, it has ignored network-instance.";
+
     @Override
-    public void reboot(String reason) {
+    public void reboot(String reason, boolean force) {
         try {
             var _ = stub().reboot(RebootRequest.newBuilder()
                     .setMethod(RebootMethod.COLD)
                     .setMessage(reason)
+                    .setForce(force)
                     .build());
         } catch (StatusRuntimeException e) {
             throw failure("Reboot", e.getStatus());
@@ -54,7 +58,8 @@ record GnoiSystem(GnmiConnection connection) implements Backend.Gnoi {
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             Context before = call.attach();
             try {
-                return output(summary(stub().ping(request)));
+                ObjectNode output = output(summary(stub().ping(request)));
+                return request.getNetworkInstance().isEmpty() ? output : output.put("caveat", VRF_CAVEAT);
             } finally {
                 call.detach(before);
             }
@@ -74,7 +79,7 @@ record GnoiSystem(GnmiConnection connection) implements Backend.Gnoi {
                 .asException();
     }
 
-    private static JsonNode output(PingResponse summary) {
+    private static ObjectNode output(PingResponse summary) {
         ObjectNode output = JsonNodeFactory.instance
                 .objectNode()
                 .put("sent", summary.getSent())
