@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the name of the file that it is from
  * @param target empty if it has a selector
- * @param kind create, update, replace, delete, add, remove, move or allocate; the server refuses any other
+ * @param kind one of {@link #KINDS}
  * @param options its members {@code insert}, {@code point} and {@code import}
  */
 record FileOperation(
@@ -34,6 +34,8 @@ record FileOperation(
         ObjectNode options) {
     private static final List<String> MEMBERS =
             List.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
+    private static final List<String> KINDS =
+            List.of("create", "update", "replace", "delete", "add", "remove", "move", "allocate");
 
     /**
      * Reads an operation. What is left out has its default; what is there but blank is refused.
@@ -62,14 +64,14 @@ record FileOperation(
                 .filter(object.members()::containsKey)
                 .forEach(name -> options.put(name, text(object, name, "")));
         Optional.ofNullable(object.members().get("import")).ifPresent(flag -> options.set("import", flag.json()));
+        String kind = text(object, "operation", value == null && options.has("insert") ? "move" : "update");
+        if (!KINDS.contains(kind)) {
+            throw new DocumentException(
+                    object.members().getOrDefault("operation", object).line(),
+                    "the operation '" + kind + "' is unknown; known are " + KINDS);
+        }
         return new FileOperation(
-                file,
-                text(object, "operation", value == null && options.has("insert") ? "move" : "update"),
-                text(object, "target", ""),
-                text(object, "selector", ""),
-                path(object),
-                value,
-                options);
+                file, kind, text(object, "target", ""), text(object, "selector", ""), path(object), value, options);
     }
 
     private static ConfigPath path(Node.Mapping object) {
