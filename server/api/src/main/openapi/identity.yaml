@@ -55,7 +55,7 @@ paths:
           schema: {type: string, default: /}
         - name: port
           in: query
-          description: For a command's login. The browser ends at http://127.0.0.1:PORT/CHALLENGE, with the parameter `code` or `error`, and gets no session.
+          description: For a command's login. After a page that asks for consent, the browser ends at http://127.0.0.1:PORT/CHALLENGE, with the parameter `code` or `error`, and gets no session.
           schema: {type: integer, minimum: 1024, maximum: 65535}
         - name: challenge
           in: query
@@ -81,6 +81,10 @@ paths:
         - {name: code, in: query, description: The authorization code from the provider., schema: {type: string}}
       responses:
         <<: *read
+        '200':
+          description: For a command's login, a page that asks for the user's consent.
+          content:
+            text/html: {schema: {type: string}}
         '302':
           description: A redirect to the requested page, or to the login page.
           headers:

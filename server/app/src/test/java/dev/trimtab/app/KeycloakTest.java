@@ -134,6 +134,10 @@ class KeycloakTest {
             return submit(page, Map.of("username", name, "password", password));
         }
 
+        HttpResponse<String> allow(HttpResponse<String> consent) throws Exception {
+            return open(consent.body().replaceFirst("(?s).*href=\"([^\"]+)\">Allow<.*", "$1"));
+        }
+
         @Override
         public void close() {
             http.close();
@@ -220,7 +224,8 @@ class KeycloakTest {
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(browser.signIn(browser.open(address), "olga", "aglo").body())
+            assertThat(browser.allow(browser.signIn(browser.open(address), "olga", "aglo"))
+                            .body())
                     .startsWith("You are logged in");
             assertThat(login.waitFor()).isZero();
             assertThat(login.inputReader().readLine()).endsWith("as olga");
@@ -243,7 +248,10 @@ class KeycloakTest {
             var page =
                     browser.open(here + "/api/v1/oidc/login?challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&port="
                             + command.getAddress().getPort());
-            String code = browser.signIn(page, "olga", "aglo").uri().getQuery().replace("code=", "");
+            String code = browser.allow(browser.signIn(page, "olga", "aglo"))
+                    .uri()
+                    .getQuery()
+                    .replace("code=", "");
             String request = "{'request': '" + code + "', 'verifier': 'dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk'}";
             return Stream.generate(() -> server.sendWith("", "POST", "/api/v1/oidc/token", request)
                             .status())

@@ -198,7 +198,7 @@ class ProviderTokenTest {
     }
 
     @Test
-    void codeForACommandOpensASessionOnlyWithItsVerifier() {
+    void codeForACommandNeedsConsentAndOpensASessionOnlyWithItsVerifier() {
         // The example of RFC 7636, appendix B.
         String verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
         String challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
@@ -207,14 +207,23 @@ class ProviderTokenTest {
         Map<String, String> query = Splitter.on('&')
                 .withKeyValueSeparator('=')
                 .split(URI.create(location(begun)).getRawQuery());
-        provider.issue("opaque", provider.idToken(claims -> claims.claim("nonce", query.get("nonce"))));
+        provider.issue(
+                "opaque",
+                provider.idToken(claims ->
+                        claims.subject("noa").claim("preferred_username", "noa").claim("nonce", query.get("nonce"))));
         String callback = "/api/v1/oidc/callback?state=" + query.get("state");
 
         Answer back = after(begun, "GET", callback + "&code=c");
 
-        assertThat(location(back)).startsWith("http://127.0.0.1:5000/" + challenge + "?code=");
+        String command = "http://127.0.0.1:5000/" + challenge;
+        assertThat(back.status()).as("a page that asks for consent").isEqualTo(200);
+        assertThat(back.body().asText())
+                .contains("port 5000", command + "?error=cancelled\">Cancel", command + "?code=");
+        assertThat(back.headers().firstValue("Content-Security-Policy").orElseThrow())
+                .contains("default-src 'none'", "frame-ancestors 'none'");
+        assertThat(back.headers().firstValue("Cache-Control")).hasValue("no-store");
         assertThat(back.headers().allValues("Set-Cookie")).noneMatch(cookie -> cookie.startsWith("trimtab-session"));
-        String code = location(back).replaceFirst(".*code=", "");
+        String code = back.body().asText().replaceFirst("(?s).*code=(.*?)\">Allow.*", "$1");
         String kept = begun.headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(".*?=(.*?);.*", "$1");
         assertThat(redeem(code, challenge).status()).isEqualTo(401);
         assertThat(redeem(kept, verifier).status()).isEqualTo(401);

@@ -2,6 +2,7 @@ package dev.trimtab.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.testing.Timeouts;
 import java.io.IOException;
@@ -164,6 +165,9 @@ final class RunningServer implements AutoCloseable {
         }
         try {
             var response = client.send(request.build(), BodyHandlers.ofString());
+            if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/html")) {
+                return new Answer(response.statusCode(), new TextNode(response.body()), response.headers());
+            }
             String json = response.statusCode() == 302 ? "" : response.body();
             return new Answer(response.statusCode(), JSON.readTree(json), response.headers());
         } catch (IOException e) {

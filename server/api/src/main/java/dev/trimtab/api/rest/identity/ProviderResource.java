@@ -103,22 +103,21 @@ public final class ProviderResource {
         return "/portal" + (page.length() > PAGE_CHARACTERS_MAX ? "/" : page);
     }
 
-    /** {@code GET /api/v1/oidc/callback}: where the provider sends the browser back, which then has the session in its cookie. */
+    /** {@code GET /api/v1/oidc/callback}: where the provider sends the browser back, which then has the session in its cookie. For a command, a page asks first. */
     public void finish(Context ctx) {
         @Nullable String state = ctx.queryParam("state");
         @Nullable String code = ctx.queryParam("code");
         @Nullable String kept = ctx.cookie(COOKIE);
         setCookie(ctx, "", Duration.ZERO);
         ctx.header("Cache-Control", "no-store").header("Referrer-Policy", "no-referrer");
-        Optional<String> command = kept == null || state == null
+        Optional<URI> command = kept == null || state == null
                 ? Optional.empty()
-                : signIns.flatMap(all -> all.handOver(kept, state, Objects.requireNonNullElse(code, "")))
-                        .map(URI::toString);
+                : signIns.flatMap(all -> all.handOver(kept, state, Objects.requireNonNullElse(code, "")));
         if (state == null || code == null || code.isBlank() || kept == null) {
             authenticator.refused(SessionResource.origin(ctx), new Failure.Unauthenticated(incomplete(ctx)));
-            ctx.redirect(command.orElse(LOGIN_PAGE + "?failed=refused"));
+            ctx.redirect(command.map(URI::toString).orElse(LOGIN_PAGE + "?failed=refused"));
         } else if (command.isPresent()) {
-            ctx.redirect(command.get());
+            ConsentPage.send(ctx, command.get());
         } else {
             finish(ctx, kept, state, code);
         }
