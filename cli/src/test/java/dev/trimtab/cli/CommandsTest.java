@@ -1,25 +1,38 @@
 package dev.trimtab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.cli.common.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandsTest {
     private static final String GOLD = "/traffic-class[traffic-class-id=gold]";
+    private static final String BROWSER_WAYS = "{\"provider\": true, \"browser-address\": \"http://127.0.0.1/login\"}";
     private static final String DIFFERENCE = """
         {"changed": true, "targets": [{"target": "acme", "revision": 3, "edits": [
           {"path": "/traffic-class[traffic-class-id=gold]/pdb", "before": 150, "after": 100}]}]}\
@@ -73,6 +86,52 @@ class CommandsTest {
 
         assertThat(place.run("login", "--browser").err()).contains("too old for --browser");
         assertThat(place.run("login", "--browser", "--user", "olga").code()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"refused, the identity provider has refused", "cancelled, was cancelled in the browser"})
+    void refusedBrowserLoginAtAChosenPortExitsWithOne(String error, String reason) throws Exception {
+        server.answer("GET /api/v1/login", 200, BROWSER_WAYS);
+        String port;
+        try (var free = new ServerSocket(0)) {
+            port = String.valueOf(free.getLocalPort());
+        }
+        var err = new StringWriter();
+        var terminal = new Terminal(
+                InputStream.nullInputStream(),
+                new PrintWriter(Writer.nullWriter()),
+                new PrintWriter(err),
+                place.ansi(),
+                Map.of("TRIMTAB_SESSION", place.session().toString()));
+        var code = new FutureTask<>(() -> Main.run(terminal, "login", "--browser", "--port", port));
+        Thread.startVirtualThread(code);
+        await().atMost(Duration.ofMinutes(1)).until(() -> err.toString().contains("?port=" + port + "&challenge="));
+        String challenge = err.toString().replaceFirst("(?s).*challenge=", "").strip();
+
+        try (var page = URI.create("http://127.0.0.1:" + port + "/" + challenge + "?error=" + error)
+                .toURL()
+                .openStream()) {
+            assertThat(page).hasContent("The login has failed. The terminal says why.");
+        }
+
+        assertThat(code.get()).isEqualTo(1);
+        assertThat(err.toString()).contains(reason);
+    }
+
+    @Test
+    void portOfTheBrowserLoginIsChecked() {
+        server.answer("GET /api/v1/login", 200, BROWSER_WAYS);
+        String taken = String.valueOf(URI.create(server.url()).getPort());
+
+        assertThat(List.of(
+                        place.run("login", "--port", "5000"),
+                        place.run("login", "--browser", "--port", "1023"),
+                        place.run("login", "--browser", "--port", "65536"),
+                        place.run("login", "--browser", "--port", taken)))
+                .allSatisfy(run -> {
+                    assertThat(run.code()).isEqualTo(2);
+                    assertThat(run.err()).containsAnyOf("--port needs", "port " + taken + " cannot be used");
+                });
     }
 
     @Test

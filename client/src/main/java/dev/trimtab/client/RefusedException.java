@@ -4,7 +4,7 @@ package dev.trimtab.client;
 public final class RefusedException extends RuntimeException {
     private final transient Problem problem;
 
-    RefusedException(Problem problem) {
+    public RefusedException(Problem problem) {
         super(problem.detail());
         this.problem = problem;
     }

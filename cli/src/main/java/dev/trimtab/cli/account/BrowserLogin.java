@@ -1,5 +1,6 @@
 package dev.trimtab.cli.account;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.cli.client.Call;
@@ -7,12 +8,15 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.client.Problem;
+import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.identity.DeviceTokenRequestDto;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.identity.LoginDto;
 import dev.trimtab.contract.identity.LoginWaysDto;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +25,17 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Logs somebody in through a browser on this machine, which brings a one-time code to a loopback port. Source: RFC 8252 and RFC 7636. */
-record BrowserLogin(ApiClient api, Terminal terminal) {
+/**
+ * Logs somebody in through a browser, which brings a one-time code to a loopback port. Source: RFC 8252 and RFC 7636.
+ *
+ * @param port 0 for any free port
+ */
+record BrowserLogin(ApiClient api, Terminal terminal, int port) {
     /** The server forgets a sign-in after this time. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -46,7 +55,7 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
         String verifier = BASE64.encodeToString(random);
         String challenge = challenge(verifier);
         var login = new CompletableFuture<LoginDto>();
-        HttpServer listener = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        HttpServer listener = listen();
         // Other programs and web pages do not know the path, so they cannot end the login.
         listener.createContext("/" + challenge, exchange -> answer(exchange, verifier, login));
         listener.start();
@@ -62,6 +71,19 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
         }
     }
 
+    private HttpServer listen() throws IOException {
+        try {
+            return HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
+        } catch (BindException e) {
+            throw new WrongInputException("port " + port + " cannot be used: " + e.getMessage());
+        }
+    }
+
+    private static RefusedException refusal(String reason) {
+        return new RefusedException(
+                new Problem(401, "", reason, List.of(), List.of(), List.of(), MissingNode.getInstance()));
+    }
+
     private static String challenge(String verifier) {
         try {
             return BASE64.encodeToString(
@@ -72,7 +94,9 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
     }
 
     private void open(String address) {
-        terminal.err().println("Open this address in a browser on this machine:");
+        terminal.err()
+                .println("Open this address in a browser on this machine"
+                        + (port == 0 ? ":" : ", or on one that forwards port " + port + " to it:"));
         terminal.err().println(Plain.of(address));
         terminal.err().flush();
         if (terminal.isInteractive()) {
@@ -101,7 +125,10 @@ record BrowserLogin(ApiClient api, Terminal terminal) {
         String text = "The login has failed. The terminal says why.";
         try {
             if (!query.startsWith(CODE)) {
-                throw new WrongInputException("the identity provider has refused the login; the audit log says why");
+                throw refusal(
+                        query.equals("error=cancelled")
+                                ? "the login was cancelled in the browser"
+                                : "the identity provider has refused the login; the audit log says why");
             }
             var request = new DeviceTokenRequestDto(query.substring(CODE.length())).withVerifier(verifier);
             login.complete(LoginDto.of(

@@ -58,6 +58,12 @@ public final class LoginCommand implements Callable<Integer> {
             description = "signs in with the identity provider in a browser on this machine, without a device code")
     private boolean usesBrowser;
 
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "the loopback port of --browser, 1024 to 65535, for an SSH forward; default: any free port")
+    private @Nullable Integer port;
+
     private final OutputOptions output;
 
     public LoginCommand(Terminal terminal) {
@@ -72,12 +78,15 @@ public final class LoginCommand implements Callable<Integer> {
         if (usesBrowser && usesPassword) {
             throw new WrongInputException("--browser takes no --user and no --password-file");
         }
+        if (port != null && (!usesBrowser || port < 1024 || port > 65535)) {
+            throw new WrongInputException("--port needs --browser, and a number from 1024 to 65535");
+        }
         if (!usesPassword) {
             Session place = server.loginPlace();
             try (var api = new ApiClient(place.server(), "", place.tls())) {
                 LoginWaysDto ways = Call.of(IdentityApi.GET_LOGIN_WAYS).send(api);
                 if (usesBrowser) {
-                    return loggedIn(place, new BrowserLogin(api, terminal).logIn(ways));
+                    return loggedIn(place, new BrowserLogin(api, terminal, port == null ? 0 : port).logIn(ways));
                 }
                 Optional<LoginDto> issued =
                         ways.provider() ? new DeviceLogin(api, terminal.err()).logIn() : Optional.empty();
