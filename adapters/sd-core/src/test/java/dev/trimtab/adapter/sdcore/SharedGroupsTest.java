@@ -7,11 +7,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.fixtures.sdcore.Attachment;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.Version;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Others have added a DNN for voice, a P-CSCF or phone numbers to a device group. */
@@ -162,5 +164,20 @@ class SharedGroupsTest extends PhoneFixture {
 
         apply(acme);
         assertThat(subscription(A, "dnns")).hasSize(2);
+    }
+
+    @Test
+    void theUndoOfATakeoverGivesTheGroupBackAsItWas() throws Exception {
+        makeByHand("ims");
+        Works without = acme.copy();
+        without.at("").remove(List.of("slice", "device-group"));
+        apply(without);
+        apply(acme);
+        assertThat(dnns()).containsExactly("internet", "ims");
+
+        backend.apply(acme.id, without.configuration(), new ChangeInfo(Optional.empty(), true, false));
+
+        assertThat(group().path("ip-domains")).containsExactly(network("ims"));
+        assertThat(group().path("imsis")).isEmpty();
     }
 }
