@@ -29,6 +29,9 @@ define_part pods-upgrade 'the upgrade from the newest release on that node' kube
 define_part pods-provisioning 'from an inventory to a release on that node, with OpenTofu' kubernetes-node
 define_part clone 'the installation from a fresh clone'
 define_part removal 'the build and the start without a feature'
+for policy in "${check_policies[@]}"; do
+    define_part "delivery-$policy" "every sequence of five steps at a device, under the policy $policy"
+done
 for seed in {1..10}; do
     define_part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed"
 done
@@ -59,6 +62,8 @@ run_part() {
         netbox) enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*' ;;
         boot) enqueue test_module boot test/fixtures "$any_tests" NetworkBootTest ;;
         routers) enqueue test_module routers test/fixtures "$any_tests" RealRoutersTest ;;
+        server) patterns=('!FiveStepsTest') ;;
+        delivery-*) enqueue test_with_option "-Dtrimtab.check.only=${part#delivery-}" "$part" server/southbound "$any_tests" FiveStepsTest ;;
         product) patterns=('!dev.trimtab.fixtures.netbox.*' '!NetworkBootTest' '!RealRoutersTest') ;;
         clients) patterns=("${fault_tests[@]/#/!}" '!ClusterFaultsTest') ;;
         faults) enqueue test_module faults test/conformance "$any_tests" "${fault_tests[@]}" ;;

@@ -198,7 +198,6 @@ class ApplyTest {
         "'target: acme\noperation: delete\npath: \" \"', line 3: the path is blank",
         "'target: acme\noperation: delete\npaht: /a', line 3: 'paht' is unknown",
         "'target: acme\npath: /a\nvalue:', line 3: the value is blank",
-        "'target: acme\noperation: merge\nvalue: 1', line 2: the operation 'merge' is unknown",
         "'target:\nvalue: 1', line 1: the target is blank",
         "'operations: []\ncomments: x', 'comments' is wrong",
         "'operations: []\ncomment: x\n---\noperations: []\ncomment: y', is \"y\" here and \"x\" before",
@@ -212,5 +211,15 @@ class ApplyTest {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("wrong.yaml", reason);
         assertThat(server.lines()).isEmpty();
+    }
+
+    @Test
+    void unknownOperationIsRefusedWithItsFileAndLine() throws IOException {
+        write("wrong.yaml", "target: acme\noperation: merge\nvalue: 1");
+
+        CommandRun run = apply(place, "wrong.yaml", "-y");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("wrong.yaml, line 2: the operation 'merge' is unknown");
     }
 }

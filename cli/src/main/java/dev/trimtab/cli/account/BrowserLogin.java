@@ -1,6 +1,5 @@
 package dev.trimtab.cli.account;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.trimtab.cli.client.Call;
@@ -8,7 +7,6 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.NoAnswerException;
-import dev.trimtab.client.Problem;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.identity.DeviceTokenRequestDto;
@@ -25,7 +23,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -79,11 +76,6 @@ record BrowserLogin(ApiClient api, Terminal terminal, int port) {
         }
     }
 
-    private static RefusedException refusal(String reason) {
-        return new RefusedException(
-                new Problem(401, "", reason, List.of(), List.of(), List.of(), MissingNode.getInstance()));
-    }
-
     private static String challenge(String verifier) {
         try {
             return BASE64.encodeToString(
@@ -125,7 +117,8 @@ record BrowserLogin(ApiClient api, Terminal terminal, int port) {
         String text = "The login has failed. The terminal says why.";
         try {
             if (!query.startsWith(CODE)) {
-                throw refusal(
+                throw RefusedException.of(
+                        401,
                         query.equals("error=cancelled")
                                 ? "the login was cancelled in the browser"
                                 : "the identity provider has refused the login; the audit log says why");

@@ -7,6 +7,7 @@ import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
 import dev.trimtab.client.Json;
+import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.document.DocumentException;
@@ -66,9 +67,12 @@ record FileOperation(
         Optional.ofNullable(object.members().get("import")).ifPresent(flag -> options.set("import", flag.json()));
         String kind = text(object, "operation", value == null && options.has("insert") ? "move" : "update");
         if (!KINDS.contains(kind)) {
-            throw new DocumentException(
-                    object.members().getOrDefault("operation", object).line(),
-                    "the operation '" + kind + "' is unknown; known are " + KINDS);
+            // The server refuses it too, and scripts know that exit code.
+            throw RefusedException.of(
+                    400,
+                    file + ", line "
+                            + object.members().getOrDefault("operation", object).line() + ": the operation '" + kind
+                            + "' is unknown; known are " + KINDS);
         }
         return new FileOperation(
                 file, kind, text(object, "target", ""), text(object, "selector", ""), path(object), value, options);

@@ -134,6 +134,8 @@ final class SharedGroups {
                         || !records.get(Kinds.uri(key)).path(NUMBERS).isEmpty()
                         || Bodies.networks(held).stream()
                                 .anyMatch(network -> network.propertyStream()
+                                        .filter(member -> !member.getValue().isNull()
+                                                && !"".equals(member.getValue().textValue()))
                                         .anyMatch(member ->
                                                 !own.path(Bodies.dnn(network)).has(member.getKey())));
         if (!isShared || !(held instanceof ObjectNode group)) {

@@ -19,12 +19,6 @@ class DeliveryCheckTest {
         assertThat(check(Integer.getInteger("trimtab.check.length", 4))).isGreaterThan(100_000);
     }
 
-    @Test
-    @Tag("thorough")
-    void everySequenceOfFiveStepsKeepsTheRules() {
-        assertThat(check(5)).isGreaterThan(1_000_000);
-    }
-
     /** The shortest sequences that have done harm. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -146,7 +140,7 @@ class DeliveryCheckTest {
     }
 
     /** Returns the number of sequences. */
-    private static long check(int length) {
+    static long check(int length) {
         Pattern wanted = Pattern.compile(System.getProperty("trimtab.check.only", ""));
         List<String> stories = new ArrayList<>();
         long sequences = 0;
