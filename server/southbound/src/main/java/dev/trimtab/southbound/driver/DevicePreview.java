@@ -438,12 +438,7 @@ public final class DevicePreview {
                         .map(rest -> value(new String(rest.json(), StandardCharsets.UTF_8)))
                         .map(rest -> tell(
                                 '!', path, UNSAID, rest, " was missing on the device; the values of others in it stay"))
-                        .orElseGet(() -> tell(
-                                '-',
-                                path,
-                                UNSAID,
-                                plan.assumedAbsent().contains(path) ? UNCHANGED : NOTHING,
-                                " was missing on the device, and is left out"));
+                        .orElseGet(() -> missing(path, plan));
             case ENTRY -> tell('=', path, UNSAID, Content.of(PreviewLine.Kind.ENTRY), " stays on the device");
             case VALUE ->
                 Nodes.json(present, path).equals(Optional.of(node.text()))
@@ -455,6 +450,14 @@ public final class DevicePreview {
                                 " stays on the device")
                         : returns(path, node.text());
         };
+    }
+
+    private String missing(Path path, Plan plan) {
+        boolean mayStay = plan.assumedAbsent().contains(path)
+                && (plan.isUnread() || plan.reads().hasShown(PathResolver.logged(present.model(), path)));
+        return mayStay
+                ? tell('=', path, UNSAID, UNCHANGED, " was missing on the device; what it has there now stays")
+                : tell('-', path, UNSAID, NOTHING, " was missing on the device, and is left out");
     }
 
     private @Nullable String shown(Path path, Content content) {

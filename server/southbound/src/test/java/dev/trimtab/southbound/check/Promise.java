@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.check;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.southbound.driver.PreviewLine.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class Promise {
         this.had = round.had();
         List<Statement> statements = round.statements();
         List.of(had, round.has(), round.wanted()).forEach(one -> nodes.addAll(one.nodes()));
-        round.waiting().forEach(one -> nodes.addAll(one.before().nodes()));
+        round.waiting().forEach(one -> nodes.addAll(Sets.filter(one.before().nodes(), node -> node.contains("[.="))));
         statements.forEach(one -> nodes.addAll(one.after().values().nodes()));
         nodes.forEach(this::addDifference);
         statements.stream()
