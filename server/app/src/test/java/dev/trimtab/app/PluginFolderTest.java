@@ -36,7 +36,7 @@ class PluginFolderTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new RunningServer(folder, Map.of("plugin-timeout-ms", "1000"));
+        server = new RunningServer(folder, Map.of());
         jar = server.plugins().resolve("lamp.jar");
     }
 
@@ -161,15 +161,27 @@ class PluginFolderTest {
     }
 
     @Test
-    void hookThatFailsOrHangsFailsTheChangeAndNotTheServer() throws IOException {
-        drop("if (changed.get(0).after().equals(\"1\")) { throw new IllegalStateException(\"no fuse\"); }"
-                + " try { Thread.sleep(60_000); } catch (InterruptedException e) { } return List.of();");
+    void hookThatFailsFailsTheChangeAndNotTheServer() throws IOException {
+        drop("throw new IllegalStateException(\"no fuse\");");
         awaitPlugin("connected");
         addHall();
 
         Answer failed = put("1");
         assertThat(failed.status()).isEqualTo(503);
         assertThat(failed.body().get("detail").asText()).contains("lamp.jar", "hook validate", "no fuse");
+        assertThat(server.send("PUT", "/lamp/v1.0.x/hall/colour", "'warm'").status())
+                .isLessThan(300);
+    }
+
+    @Test
+    void hookThatHangsFailsTheChangeAndNotTheServer(@TempDir Path other) throws IOException {
+        server.close();
+        server = new RunningServer(other, Map.of("plugin-timeout-ms", "1000"));
+        jar = server.plugins().resolve("lamp.jar");
+        drop("try { Thread.sleep(60_000); } catch (InterruptedException e) { } return List.of();");
+        awaitPlugin("connected");
+        addHall();
+
         Answer hung = put("2");
         assertThat(hung.status()).isEqualTo(503);
         assertThat(hung.body().get("detail").asText()).contains("hook validate", "did not answer in time");

@@ -81,17 +81,17 @@ final class RunningServer implements AutoCloseable {
 
     /** Everything in one folder, at any ports. */
     static Map<String, String> settings(Path folder) {
-        return new HashMap<>(Map.of(
+        Map<String, String> settings = new HashMap<>(Timeouts.SETTINGS);
+        settings.putAll(Map.of(
                 "data",
                 folder.resolve("data").toString(),
                 "plugins",
                 folder.resolve("plugins").toString(),
-                "commit-timeout-ms",
-                Timeouts.COMMIT_MILLIS,
                 "gnmi-port",
                 "0",
                 "rest-port",
                 "0"));
+        return settings;
     }
 
     private Server start(Consumer<String> say) {

@@ -90,6 +90,7 @@ public final class TestCluster implements AutoCloseable {
         settings.put("cluster-authorities", certificate.certificate().toString());
         settings.put("cluster-election-timeout-ms", "2000");
         settings.put("commit-timeout-ms", "30000"); // a request to a node without a quorum waits this long
+        settings.put("plugin-timeout-ms", "60000");
         settings.put("credentials", folder(node).resolve("credentials").toString());
         if (nodeFiles.containsKey(node)) {
             Set.of("data-key", "cluster-address", "cluster-certificate", "cluster-key", "cluster-authorities")

@@ -30,8 +30,8 @@ final class CurrentServer implements AutoCloseable {
     }
 
     CurrentServer(Path folder, Map<String, String> moreSettings) throws IOException {
-        Map<String, String> settings =
-                new HashMap<>(Map.of("gnmi-port", "0", "rest-port", "0", "commit-timeout-ms", Timeouts.COMMIT_MILLIS));
+        Map<String, String> settings = new HashMap<>(Map.of("gnmi-port", "0", "rest-port", "0"));
+        settings.putAll(Timeouts.SETTINGS);
         List.of("data", "plugins", "credentials")
                 .forEach(name -> settings.put(name, folder.resolve(name).toString()));
         settings.putAll(moreSettings);
