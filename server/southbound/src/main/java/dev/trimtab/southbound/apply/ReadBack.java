@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.apply;
 
+import com.google.common.collect.Streams;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.log.TargetResult;
@@ -189,8 +190,12 @@ public final class ReadBack {
     /** Returns empty if the device cannot be read. */
     private Optional<Reading> compare(TargetSnapshot intended, Plan plan, Before before)
             throws BackendUnavailableException {
-        List<Path> places =
-                Stream.concat(plan.places().stream(), before.places().stream()).toList();
+        List<Overwritten.Node> orders = plan.restoredOrders();
+        List<Path> places = Streams.concat(
+                        plan.places().stream(),
+                        before.places().stream(),
+                        orders.stream().map(Overwritten.Node::path))
+                .toList();
         var device = reads.again();
         List<Path> ofOthers = plan.corrected().stream()
                 .filter(Edit.Delete.class::isInstance)
@@ -228,6 +233,11 @@ public final class ReadBack {
         });
         List<Path> differing = new ArrayList<>(keptOfOthers(plan, present, kept.keySet()));
         differing.addAll(lostOfOthers(plan, present));
+        orders.stream()
+                .filter(order -> UserOrder.isOther(
+                        PathResolver.expand(intended.model(), order.path(), present.root()),
+                        order.text().lines().toList()))
+                .forEach(order -> differing.add(order.path()));
         List<Path> unknown = new ArrayList<>();
         for (Edit.Put edit : comparison.differences()) {
             Path path = edit.path();

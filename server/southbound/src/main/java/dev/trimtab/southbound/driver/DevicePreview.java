@@ -198,21 +198,20 @@ public final class DevicePreview {
             return;
         }
         List<Node> conflicts = plan.conflicts(saving).toList();
-        Stream<String> others = saving.nodes().orElseThrow().stream().flatMap(node -> switch (node.kind()) {
-            case ABSENT ->
-                Stream.of(node.path())
-                        .filter(path -> !change.lineage().merged().contains(path)
-                                && conflicts.stream().noneMatch(named -> Nodes.isWithin(path, named.path())))
-                        .map(path -> tell('!', path, NOTHING, UNSAID, " is missing on the device"));
-            case ORDER ->
-                Stream.of(node.path())
-                        .filter(list -> !conflicts.contains(node)
-                                && plan.restoration().drifted().contains(list))
-                        .map(list -> tell('!', list, OTHER, UNCHANGED, " has another order on the device"));
-            case VALUE, ENTRY, UNKNOWN -> Stream.empty();
-        });
+        Stream<String> missing = saving.nodes().orElseThrow().stream()
+                .filter(node -> node.kind() == Kind.ABSENT)
+                .map(Node::path)
+                .filter(path -> !change.lineage().merged().contains(path)
+                        && conflicts.stream().noneMatch(named -> Nodes.isWithin(path, named.path())))
+                .map(path -> tell('!', path, NOTHING, UNSAID, " is missing on the device"));
+        Stream<String> orders = plan.restoration().drifted().stream()
+                .distinct()
+                .filter(list -> UserOrder.isList(PathResolver.logged(present.model(), list))
+                        && !Nodes.at(plan.to(), list).isEmpty()
+                        && conflicts.stream().noneMatch(named -> named.path().equals(list)))
+                .map(list -> tell('!', list, OTHER, UNCHANGED, " has another order on the device"));
         add(
-                Stream.concat(conflicts.stream().map(node -> line(node, plan)), others)
+                Streams.concat(conflicts.stream().map(node -> line(node, plan)), missing, orders)
                         .toList(),
                 conflicts.stream()
                         .limit(LINES_MAX)

@@ -112,12 +112,12 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         if (!rewritten.isEmpty()) {
             Restoration whole = restoration.lacking(rewritten, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
-                    whole.keeping(new KeptDrift(state, whole.route(), reads).find(List.of())),
+                    whole.keeping(new KeptDrift(state, whole, reads).find(List.of())),
                     claims,
                     options,
                     mayReplace);
         }
-        return plan.correcting(
+        return plan.savingOrders(state).correcting(
                 state.sent().confirmed().isEmpty() ? List.of() : corrected(drift, goal, plan),
                 // Drift may have been the cause of a refusal.
                 found == null
@@ -196,7 +196,7 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                 replayed.route().isWhole()
                         ? new WholeExceptions(state, reads, replayed.route().to())
                                 .find(changes, goal.waiting().correction() != Correction.AUTOMATIC)
-                        : new KeptDrift(state, replayed.route(), reads).find(changes));
+                        : new KeptDrift(state, replayed, reads).find(changes));
     }
 
     /** An exclusive device is changed like a shared one wherever a replacement would destroy something. */

@@ -21,6 +21,7 @@ import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,9 @@ final class GoneEntries {
         boolean mayRewrite = state.policy().correctsDrift() || !state.policy().readsBack();
         TargetSnapshot to = plan.to();
         Stream<Path> changed = plan.places().stream()
+                .flatMap(place -> UserOrder.isList(PathResolver.logged(to.model(), place))
+                        ? changedIn(place, plan)
+                        : Stream.of(place))
                 .filter(place -> Nodes.at(to, place).stream()
                         .anyMatch(node -> !plan.from().stream().allMatch(one -> Nodes.isIn(one, node))));
         Stream<Path> returning = Optional.ofNullable(plan.services()).stream()
@@ -106,6 +110,16 @@ final class GoneEntries {
             throw refusal(configured, configuration);
         }
         return Set.copyOf(gone);
+    }
+
+    /** An ordered list is sent as a whole, so the plan's places do not tell which of its entries are edited. */
+    private static Stream<Path> changedIn(Path list, Plan plan) {
+        Set<Path> nodes = new LinkedHashSet<>(List.of(list));
+        plan.from().forEach(one -> new ChangedNodes(one, plan.to(), List.of(list), _ -> false).walk(at -> {
+            nodes.add(at.path());
+            return false;
+        }));
+        return nodes.stream();
     }
 
     static BackendRefusedException refusal(List<Path> gone, TargetSnapshot configuration) {

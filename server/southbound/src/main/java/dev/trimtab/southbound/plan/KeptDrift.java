@@ -18,10 +18,15 @@ import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
-record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
+record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, DeviceReads reads) {
+    KeptDrift(DeliveryState state, Restoration restoration, DeviceReads reads) {
+        this(state, restoration.route(), restoration.orders().keySet(), reads);
+    }
+
     /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
     List<Node> find(List<LoggedChange> changes) throws BackendUnavailableException {
         if (route.isWhole() || state.policy().writesUnread()) {
@@ -101,11 +106,11 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
     }
 
     private List<Path> lists() {
-        return ChangedPaths.outermost(ChangedPaths.places(
-                        route.to().model(),
-                        route.touched(),
-                        list -> SharedDeviceDiff.placesEntries(route.from(), route.to(), list)))
-                .stream()
+        List<Path> places = ChangedPaths.places(
+                route.to().model(),
+                route.touched(),
+                list -> SharedDeviceDiff.placesEntries(route.from(), route.to(), list));
+        return ChangedPaths.outermost(Stream.concat(places.stream(), restoredOrders.stream()).toList()).stream()
                 .filter(place -> Nodes.isKnown(route.to().model(), place) && UserOrder.isList(at(place)))
                 .toList();
     }
@@ -119,6 +124,7 @@ record KeptDrift(DeliveryState state, Route route, DeviceReads reads) {
                                 one.read(id).orElse(null), route.to().read(id).orElse(null)));
             case ORDER ->
                 isReordered(node)
+                        && !restoredOrders.contains(node.path())
                         && route.from().stream().noneMatch(one -> UserOrder.differs(one, route.to(), node.path()));
             case ENTRY, UNKNOWN -> false;
         };

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.records.DeliveryState;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -15,7 +16,6 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -84,6 +84,14 @@ public record Plan(
                 .toList();
     }
 
+    /** The earlier orders for which it moves entries. They have those of others too. */
+    public List<Node> restoredOrders() {
+        return restoration.restored().stream()
+                .filter(node -> node.kind() == Kind.ORDER
+                        && moved.stream().anyMatch(entry -> Nodes.list(entry).equals(node.path())))
+                .toList();
+    }
+
     /** Whether the device could not be read for one of its changes. */
     public boolean isUnread() {
         return restoration.savings().stream().anyMatch(saving -> saving.nodes().isEmpty());
@@ -139,24 +147,6 @@ public record Plan(
                 && shown.containsAll(Sets.intersection(next, sent));
     }
 
-    /** Whether the plan changes an order at the device that none of the sent configurations has. */
-    private boolean movesOthers(Node order) {
-        List<String> shown = order.text().lines().toList();
-        Set<String> kept = Set.copyOf(entries(to(), order.path()));
-        List<String> common = shown.stream().filter(kept::contains).toList();
-        Set<String> compared = Set.copyOf(common);
-        return UserOrder.isOther(Nodes.at(to(), order.path()), shown)
-                && from().stream()
-                        .noneMatch(one -> entries(one, order.path()).stream()
-                                .filter(compared::contains)
-                                .toList()
-                                .equals(common));
-    }
-
-    private static List<String> entries(TargetSnapshot configuration, Path list) {
-        return ChangedNodes.order(configuration, list, list).text().lines().toList();
-    }
-
     /** Returns the conflicts of one change of the plan. */
     public Stream<Node> conflicts(Replay.Saving saving) {
         Map<Path, Node> nodes = new LinkedHashMap<>();
@@ -179,7 +169,7 @@ public record Plan(
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
                             !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text()));
-                        case ORDER -> movesOthers(node);
+                        case ORDER -> new PlannedOrder(this, node).overwritesDrift();
                         case ENTRY -> false;
                     };
                 });
@@ -188,6 +178,28 @@ public record Plan(
     public Plan with(BackendChange other) {
         return new Plan(
                 other, restoration, places, removed, moved, leftBehind, corrected, leavesDrift, reads, services);
+    }
+
+    /** Returns this plan with the saved orders as they are stored. What an earlier try has stored stays as it is. */
+    Plan savingOrders(DeliveryState state) {
+        List<Replay.Saving> savings = restoration.savings().stream()
+                .map(saving -> saving.with(node -> node.kind() != Kind.ORDER
+                                || state.history().overwritten(saving.change().revision()).stream()
+                                        .anyMatch(stored -> stored.contains(node))
+                        ? node
+                        : new PlannedOrder(this, node).toSave()))
+                .toList();
+        return new Plan(
+                change,
+                restoration.with(savings),
+                places,
+                removed,
+                moved,
+                leftBehind,
+                corrected,
+                leavesDrift,
+                reads,
+                services);
     }
 
     public Plan correcting(List<Edit> drift, boolean leavesSome) {

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,11 @@ public final class Replay {
      * @param named what else it overwrites, and only names. {@link PriorState} saves for the output of services
      * @param isNew false if an earlier try has stored all of it
      */
-    public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {}
+    public record Saving(LoggedChange change, Optional<List<Node>> nodes, List<Node> named, boolean isNew) {
+        Saving with(UnaryOperator<Node> mapping) {
+            return new Saving(change, nodes.map(all -> all.stream().map(mapping).toList()), named, isNew);
+        }
+    }
 
     /** Reads the device at most once. */
     public Replay(DeliveryState state, DeviceReads reads, Route route, List<LoggedChange> changes) {
@@ -461,7 +466,15 @@ public final class Replay {
     /** An undo that names no transaction takes back, for each node, the newest change that began at the value which returns. */
     private void undo(LoggedChange undo, ChangedNodes changed) {
         if (!undo.lineage().undone().equals(Revision.NONE)) {
-            restore(saved(undo.lineage().undone()), changed, changed::contains);
+            Optional<List<Node>> saved = saved(undo.lineage().undone());
+            restore(saved, changed, changed::contains);
+            // A device that has not taken a change as it was sent may have moved entries that were to stay.
+            saved.stream()
+                    .flatMap(List::stream)
+                    .filter(node -> PlannedOrder.isUntouched(node)
+                            && changed.places().stream().anyMatch(place -> Nodes.overlap(place, node.path()))
+                            && state.history().undoesDifference(undo))
+                    .forEach(order -> restores.put(order.path(), new Node(order.path(), Kind.ORDER, order.text(), order.path())));
             for (Path entry : new GoneEntries(state, reads).lostBy(undo, intended)) {
                 if (!Nodes.at(intended, entry).isEmpty()) {
                     lost.add(entry);
@@ -508,7 +521,7 @@ public final class Replay {
     private void restore(Optional<List<Node>> saved, ChangedNodes changed, Predicate<Path> isUndone) {
         saved.ifPresentOrElse(
                 nodes -> nodes.stream()
-                        .filter(node -> isUndone.test(node.cause()))
+                        .filter(node -> !PlannedOrder.isUntouched(node) && isUndone.test(node.cause()))
                         .forEach(node -> restores.put(node.path(), node)),
                 () -> changed.walk(at -> {
                     if (isUndone.test(at.path())) {

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.plan;
 
+import java.util.LinkedHashSet;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.ArrayListMultimap;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -57,7 +60,7 @@ public record Restoration(
                         || Nodes.json(intended, node.path()).isPresent())
                 .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
-        TargetSnapshot to = with(intended, restored);
+        TargetSnapshot to = withRestored(route, restored);
         List<Path> unrestored = new ArrayList<>();
         List<Path> drifted = new ArrayList<>();
         List<Edit> released = new ArrayList<>(unwritten);
@@ -86,6 +89,44 @@ public record Restoration(
                 drifted,
                 savings,
                 !unwritten.isEmpty());
+    }
+
+    /** An entry that leaves the configuration and stays on the device keeps its position, unless its list gets an earlier order. */
+    private static TargetSnapshot withRestored(Route route, List<Node> restored) {
+        TargetSnapshot intended = route.to();
+        Stream<Node> positions = restored.stream()
+                .filter(node -> node.kind() != Kind.ORDER && node.kind() != Kind.ABSENT)
+                .flatMap(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent))
+                .filter(path -> UserOrder.isEntry(PathResolver.logged(intended.model(), path))
+                        && Nodes.at(intended, path).isEmpty())
+                .map(Nodes::list)
+                .distinct()
+                .filter(_ -> !route.from().isEmpty() && Route.haveModel(route.from(), intended))
+                .map(list -> positions(list, route.from().getLast(), intended));
+        return with(
+                intended,
+                Stream.concat(positions, restored.stream())
+                        .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
+                        .toList());
+    }
+
+    /** The configured order, with each entry that was only sent right after the one that it followed. */
+    private static Node positions(Path list, TargetSnapshot sent, TargetSnapshot intended) {
+        Set<String> configured = new LinkedHashSet<>(
+                ChangedNodes.order(intended, list, list).text().lines().toList());
+        ListMultimap<String, String> followers = ArrayListMultimap.create();
+        String last = "";
+        for (String entry : ChangedNodes.order(sent, list, list).text().lines().toList()) {
+            if (configured.contains(entry)) {
+                last = entry;
+            } else {
+                followers.put(last, entry);
+            }
+        }
+        Stream<String> rest =
+                configured.stream().flatMap(entry -> Stream.concat(Stream.of(entry), followers.get(entry).stream()));
+        return new Node(
+                list, Kind.ORDER, Stream.concat(followers.get("").stream(), rest).collect(Collectors.joining("\n")), list);
     }
 
     /** Returns this restoration with some drift at both ends of the route, so that the change leaves it as it is. */
@@ -149,6 +190,10 @@ public record Restoration(
                         .anyMatch(one -> one.lineage().isUndo()
                                 && (one.isImportAt(state.id())
                                         || one.lineage().undone().equals(Revision.NONE)));
+    }
+
+    Restoration with(List<Replay.Saving> others) {
+        return new Restoration(route, restored, released, unrestored, drifted, others, hasImport);
     }
 
     /** Returns this restoration for a backend that counts as having the start of the route. */

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Iterables;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ListMultimap;
@@ -88,7 +90,24 @@ record ServiceLists(
         List<Match> order = merged.with(own.keySet(), returning, isLost).stream()
                 .map(key -> requireNonNull(all.get(key)))
                 .toList();
-        return UserOrder.arranged(order, basis.options().orders().getOrDefault(list, List.of()));
+        List<String> earlier = basis.options().orders().getOrDefault(list, List.of());
+        return earlier.isEmpty() ? order : restored(order, earlier, own);
+    }
+
+    /** Gives entries their earlier order. Those of ours that have come since follow the configuration where the two disagree. */
+    private static List<Match> restored(List<Match> entries, List<String> earlier, Map<NodeKey, Match> own)
+            throws BackendRefusedException {
+        Map<NodeKey, Match> all = byKey(UserOrder.arranged(entries, earlier));
+        if (Iterables.elementsEqual(Iterables.filter(all.keySet(), own::containsKey), own.keySet())) {
+            return List.copyOf(all.values());
+        }
+        Set<String> named = Set.copyOf(earlier);
+        var merged = new MergedOrder(
+                all.keySet().stream().filter(key -> !own.containsKey(key)).toList(),
+                Maps.filterKeys(all, key -> !own.containsKey(key) || named.contains(key.path().toString())).keySet());
+        return merged.with(own.keySet(), Map.of(), _ -> false).stream()
+                .map(key -> requireNonNull(all.get(key)))
+                .toList();
     }
 
     private static Map<NodeKey, Match> byKey(List<Match> entries) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Tries every sequence of steps at one shape up to a length, the shortest first. Equal states are merged. */
 final class Explorer {
-    private static final int FINDINGS_MAX = 40;
+    private static final int FINDINGS_MAX = 200;
     private static final Set<Step.Kind> WRITE_FAULTS = Set.of(
             Step.Kind.REFUSAL,
             Step.Kind.LOST_ANSWER,

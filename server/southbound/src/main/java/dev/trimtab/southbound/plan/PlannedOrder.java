@@ -1,0 +1,71 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a plan does to the order that a device has shown for a list. It is read from the plan's operations.
+ *
+ * @param shown a node of the kind {@link Kind#ORDER}
+ */
+record PlannedOrder(Plan plan, Node shown) {
+    /** Whether a saved order is one that its change has left as it was. */
+    static boolean isUntouched(Node node) {
+        return node.kind() == Kind.ORDER && node.cause().isRoot();
+    }
+
+    /** Returns the order as it is stored. One that the plan leaves as it is has no cause, so an undo keeps what others move meanwhile. */
+    Node toSave() {
+        boolean isUntouched = after().equals(before())
+                && Route.haveModel(plan.from(), plan.to())
+                && plan.from().stream().noneMatch(one -> UserOrder.placesEntries(plan.to(), one, shown.path()));
+        return isUntouched ? new Node(shown.path(), Kind.ORDER, shown.text(), Path.ROOT) : shown;
+    }
+
+    /** Whether the plan changes an order that none of the sent configurations has. */
+    boolean overwritesDrift() {
+        Set<Path> configured = Set.copyOf(entries(plan.to()));
+        List<Path> common = before().stream().filter(configured::contains).toList();
+        Set<Path> compared = Set.copyOf(common);
+        return !after().stream().filter(compared::contains).toList().equals(common)
+                && plan.from().stream()
+                        .noneMatch(one ->
+                                entries(one).stream().filter(compared::contains).toList().equals(common));
+    }
+
+    private List<Path> before() {
+        return shown.text().lines().map(Path::parse).toList();
+    }
+
+    /** The shown entries that the device has afterwards. A moved entry is appended, and a replaced list gets the configured order. */
+    private List<Path> after() {
+        List<Path> before = before();
+        Set<Path> removals = plan.change().removals().collect(Collectors.toSet());
+        Set<Path> replaced = plan.change().replacements().stream()
+                .map(BackendChange.Replacement::path)
+                .collect(Collectors.toSet());
+        boolean isReplaced = ChangedPaths.isWithin(shown.path(), replaced);
+        Stream<Path> staying =
+                before.stream().filter(entry -> replaced.contains(entry) || !ChangedPaths.isWithin(entry, removals));
+        return (isReplaced ? entries(plan.to()).stream() : Stream.concat(staying, plan.moved().stream()))
+                .filter(Set.copyOf(before)::contains)
+                .distinct()
+                .toList();
+    }
+
+    private List<Path> entries(TargetSnapshot configuration) {
+        return Nodes.at(configuration, shown.path()).stream()
+                .map(entry -> entry.instance().path())
+                .toList();
+    }
+}
