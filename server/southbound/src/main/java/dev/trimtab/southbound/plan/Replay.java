@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.Streams;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
@@ -67,6 +68,9 @@ public final class Replay {
 
     private final MergedLists merged;
 
+    /** What the device shows where the changes write. */
+    private final Optional<PresentTree> present;
+
     /** The configured entries that an undone change has cost the device. */
     private final Set<Path> lost = new HashSet<>();
 
@@ -112,7 +116,7 @@ public final class Replay {
         this.merged = new MergedLists(state, intended, changes);
         List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.places())
                 .toList();
-        Optional<PresentTree> present = places.isEmpty()
+        this.present = places.isEmpty()
                 ? Optional.empty()
                 : reads.optional(() -> reads.beforeWriting(
                         places, all.stream().flatMap(Overwrites::entries).toList(), intended));
@@ -122,7 +126,7 @@ public final class Replay {
                 skip(change);
                 merged.skip(change);
             }
-            sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision()), present));
+            sentPart(change).ifPresent(part -> write(part, unsaved.get(change.revision())));
         }
         TargetSnapshot afterwards = Nodes.written(
                 intended,
@@ -247,7 +251,7 @@ public final class Replay {
                 sent.read(at.id()).orElse(null));
     }
 
-    private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
+    private void write(LoggedChange change, @Nullable Overwrites unsaved) {
         boolean isUndo = change.lineage().isUndo();
         Supplier<Overwrites> overwrites = Suppliers.memoize(
                 () -> unsaved == null ? new Overwrites(nodes(change), intended, state, reads) : unsaved);
@@ -284,10 +288,10 @@ public final class Replay {
                     new Saving(
                             change,
                             found.map(nodes -> List.copyOf(nodes.values())),
-                            ofServices(change, earlier, present),
+                            ofServices(change, earlier),
                             true));
         } else {
-            savings.put(change.revision(), retried(change, overwrites.get(), present));
+            savings.put(change.revision(), retried(change, overwrites.get()));
         }
         if (change.change().isOnlyRendered() && isBatch) {
             ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
@@ -303,7 +307,7 @@ public final class Replay {
                 leaveOutGone(change, overwrites.get().changed());
             }
             restores.replaceAll((_, node) -> node.kind() == Kind.UNKNOWN
-                            && isShownAsSent(node, overwrites.get().changed(), present)
+                            && isShownAsSent(node, overwrites.get().changed())
                     ? new Node(
                             node.path(),
                             node.text().equals(Overwritten.NO_VALUE) ? Kind.ABSENT : Kind.VALUE,
@@ -346,7 +350,7 @@ public final class Replay {
     }
 
     /** What somebody has edited since the first try takes the place of what that had saved. */
-    private Saving retried(LoggedChange change, Overwrites overwrites, Optional<PresentTree> present) {
+    private Saving retried(LoggedChange change, Overwrites overwrites) {
         Predicate<Path> isRendered = change.change().rendered();
         Predicate<Path> isRestored = path -> change.lineage().isUndo()
                 && saved(change.lineage().undone()).stream()
@@ -426,7 +430,7 @@ public final class Replay {
     }
 
     /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */
-    private boolean isShownAsSent(Node secret, ChangedNodes undo, Optional<PresentTree> present) {
+    private boolean isShownAsSent(Node secret, ChangedNodes undo) {
         Instance at = PathResolver.logged(intended.model(), secret.path());
         return !secret.text().isEmpty()
                 && undo.before().read(at.id()).isPresent()
@@ -435,7 +439,7 @@ public final class Replay {
     }
 
     /** The leaf-lists of services are merged, and their entries keep their positions. */
-    private List<Node> ofServices(LoggedChange change, List<TargetSnapshot> earlier, Optional<PresentTree> present) {
+    private List<Node> ofServices(LoggedChange change, List<TargetSnapshot> earlier) {
         Overwrites all = named.get(change.revision());
         Predicate<Path> isRendered = change.change().rendered();
         return all == null || present.isEmpty()
@@ -565,6 +569,7 @@ public final class Replay {
                 ? Restoration.of(
                         new Route(from, intended, route.touched(), isWhole),
                         wanted,
+                        placed(isWhole),
                         unwritten,
                         List.copyOf(savings.values()))
                 : Restoration.none(route, List.copyOf(savings.values()));
@@ -587,5 +592,12 @@ public final class Replay {
                     lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
         }
         return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
+    }
+
+    /** A difference leaves the device's order alone where it agrees with the start of the route. A whole configuration has no such start. */
+    private Optional<TargetSnapshot> placed(boolean isWhole) {
+        return present.filter(_ -> isWhole)
+                .map(tree -> Nodes.with(intended, tree.tree()))
+                .or(() -> Streams.findLast(from.stream().filter(one -> one.model().equals(intended.model()))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import java.util.Optional;
 import java.util.LinkedHashSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.ArrayListMultimap;
@@ -53,14 +54,20 @@ public record Restoration(
         return new Restoration(route, List.of(), List.of(), List.of(), List.of(), savings, false);
     }
 
-    static Restoration of(Route route, List<Node> nodes, List<Edit> unwritten, List<Replay.Saving> savings) {
+    /** @param placed has the positions of the entries that leave the configuration, and stay on the device */
+    static Restoration of(
+            Route route,
+            List<Node> nodes,
+            Optional<TargetSnapshot> placed,
+            List<Edit> unwritten,
+            List<Replay.Saving> savings) {
         TargetSnapshot intended = route.to();
         List<Node> restored = nodes.stream()
                 .filter(node -> node.kind() != Kind.UNKNOWN
                         || Nodes.json(intended, node.path()).isPresent())
                 .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
                 .toList();
-        TargetSnapshot to = withRestored(route, restored);
+        TargetSnapshot to = withRestored(intended, restored, placed);
         List<Path> unrestored = new ArrayList<>();
         List<Path> drifted = new ArrayList<>();
         List<Edit> released = new ArrayList<>(unwritten);
@@ -92,8 +99,8 @@ public record Restoration(
     }
 
     /** An entry that leaves the configuration and stays on the device keeps its position, unless its list gets an earlier order. */
-    private static TargetSnapshot withRestored(Route route, List<Node> restored) {
-        TargetSnapshot intended = route.to();
+    private static TargetSnapshot withRestored(
+            TargetSnapshot intended, List<Node> restored, Optional<TargetSnapshot> placed) {
         Stream<Node> positions = restored.stream()
                 .filter(node -> node.kind() != Kind.ORDER && node.kind() != Kind.ABSENT)
                 .flatMap(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent))
@@ -101,8 +108,7 @@ public record Restoration(
                         && Nodes.at(intended, path).isEmpty())
                 .map(Nodes::list)
                 .distinct()
-                .filter(_ -> !route.from().isEmpty() && Route.haveModel(route.from(), intended))
-                .map(list -> positions(list, route.from().getLast(), intended));
+                .flatMap(list -> placed.stream().map(one -> positions(list, one, intended)));
         return with(
                 intended,
                 Stream.concat(positions, restored.stream())
@@ -110,13 +116,13 @@ public record Restoration(
                         .toList());
     }
 
-    /** The configured order, with each entry that was only sent right after the one that it followed. */
-    private static Node positions(Path list, TargetSnapshot sent, TargetSnapshot intended) {
+    /** The configured order, with each other entry right after the one that it follows in {@code placed}. */
+    private static Node positions(Path list, TargetSnapshot placed, TargetSnapshot intended) {
         Set<String> configured = new LinkedHashSet<>(
                 ChangedNodes.order(intended, list, list).text().lines().toList());
         ListMultimap<String, String> followers = ArrayListMultimap.create();
         String last = "";
-        for (String entry : ChangedNodes.order(sent, list, list).text().lines().toList()) {
+        for (String entry : ChangedNodes.order(placed, list, list).text().lines().toList()) {
             if (configured.contains(entry)) {
                 last = entry;
             } else {
