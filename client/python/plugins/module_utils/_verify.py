@@ -37,6 +37,10 @@ def follow(module: Module, rollout_id: str) -> None:
         raise TaskError(f"the verification has not ended ({why}); see: trimtab rollouts show {rollout_id}")
     lost = [one for one in verification.get("differences", []) if one["verdict"] in ("lost", "unknown")]
     places = summary([f"{one['target']} {one['path']}: {one['what']}: {one['after']}" for one in lost])
+    if unconfirmed := verification.get("unconfirmedUndo"):
+        module.result["changed"] = True
+        why = places or rollout.get("message")
+        raise TaskError(f"the change has failed, and its undo is not confirmed at {summary(unconfirmed)}: {why}")
     outcome = verification.get("outcome", "nothing was committed")
     raise TaskError(f"the change is undone ({outcome}): {places or rollout.get('message')}")
 

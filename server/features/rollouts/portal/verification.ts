@@ -3,7 +3,7 @@ import { Pill } from '@portal/ui/pill';
 import { PlaceLink } from '@portal/ui/place-link';
 import { parsePath } from '@portal/model/path';
 import { Verification } from './rollouts-api';
-import { OUTCOME, PASSED_IN_PART, VERDICT } from './words';
+import { OUTCOME, PASSED_IN_PART, UNDO_UNCONFIRMED, VERDICT } from './words';
 
 const LISTED_MAX = 50;
 
@@ -118,7 +118,10 @@ export class VerificationTable {
 
   protected readonly words = { verdict: VERDICT };
   protected readonly outcome = computed(() => {
-    const { outcome, blindSpots } = this.result();
+    const { outcome, blindSpots, unconfirmedUndo } = this.result();
+    if (unconfirmedUndo?.length) {
+      return UNDO_UNCONFIRMED;
+    }
     return outcome === 'passed' && blindSpots?.length ? PASSED_IN_PART : OUTCOME[outcome];
   });
   protected readonly isUndone = computed(() => this.result().outcome.endsWith('recovered'));

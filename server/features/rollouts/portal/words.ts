@@ -69,6 +69,8 @@ export const OUTCOME: Record<Verification['outcome'], Word> = {
 
 export const PASSED_IN_PART: Word = { tone: 'waiting', text: 'passed, but not all is watched' };
 
+export const UNDO_UNCONFIRMED: Word = { tone: 'bad', text: 'failed, and the undo is not confirmed' };
+
 export const VERDICT: Record<Verification['differences'][number]['verdict'], Word> = {
   lost: { tone: 'bad', text: 'lost' },
   unknown: { tone: 'bad', text: 'unknown' },

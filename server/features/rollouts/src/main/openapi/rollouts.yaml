@@ -301,6 +301,7 @@ components:
         unlisted: {type: boolean, description: 'Whether there are more differences: beyond the first 500, or at places that you may not read.'}
         unwatched: {type: array, items: {type: string}}
         blindSpots: {type: array, items: {type: string}, description: 'What the change touches, and nothing watches, as in "nothing under /qos is watched".'}
+        unconfirmedUndo: {type: array, items: {type: string}, description: 'The targets that had not confirmed the undo when the rollout ended. They may still have the change, whatever the outcome says about their state.'}
         created:
           type: array
           description: The entries of watched lists that the change has created, with their state after it.

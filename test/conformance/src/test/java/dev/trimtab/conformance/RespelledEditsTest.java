@@ -202,6 +202,22 @@ class RespelledEditsTest {
         assertThat(previewOfUndo(removed)).contains("then carries only [21]");
     }
 
+    @Test
+    void automaticUndoKeepsAVlanThatHasBecomeTheLastOne() {
+        send("PATCH", "/system/v1.0.x/system/system/rollouts", json("{'policy': [{'name': 'slow', 'soak-time': 3000}]}"));
+        String add = body(operation("add", vlansOf("single"), "'value': 30"));
+        String url = "/api/v1/rollouts/"
+                + send("POST", "/api/v1/rollouts/changes?policy=slow", add).path("id").asText();
+        await().until(() -> send("GET", url, "").at("/waiting/for").asText().contains("soak time"));
+        colleague(vlansOf("single"), "[30]");
+
+        send("POST", url + "/abort", json("{'reason': 'enough'}"));
+
+        await().until(() -> send("GET", url, "").has("ended"));
+        assertThat(send("GET", url, "").path("message").asText()).contains("somebody has set at the device");
+        assertThat(vlans("single")).isEqualTo("[30]");
+    }
+
     private String previewOfUndo(JsonNode change) {
         return send("POST", TRANSACTIONS + "/" + change.path("transaction") + "/rollback?dry-run=true", "")
                 .toString();

@@ -140,7 +140,13 @@ public final class MergedLists {
                 boolean isLost = present.isEmpty()
                         && change.lineage().isUndo()
                         && state.history().undoesDifference(change);
-                next.put(path, isLost ? earlier : merged(at, present, before, after, earlier));
+                List<Object> result = isLost ? earlier : merged(at, present, before, after, earlier);
+                // Others have removed all other values since. Without its last one, the list would allow everything.
+                boolean wouldOpen = result.isEmpty()
+                        && !earlier.isEmpty()
+                        && restrictions.containsKey(path)
+                        && change.lineage().isAutomatic();
+                next.put(path, wouldOpen ? present : result);
             } else if (isRendered.test(path)) {
                 if (!state.policy().isExclusive()
                         && changed.before().read(at.id()).isEmpty()) {

@@ -29,6 +29,9 @@ final class Evidence {
     /** The reason of a backend that has taken a transaction, and shows something else, begins so. */
     static final String DIFFERS = "differs: ";
 
+    /** The reason of a backend that has taken a transaction, and cannot be read, begins so. */
+    static final String UNREAD = "it cannot be read whether ";
+
     private final Targets targets;
     private final Outcomes outcomes;
     private final SortedMap<Long, Map<TargetId, Revision>> transactions;
@@ -202,8 +205,8 @@ final class Evidence {
             }
             if (!isVerifiedSince) {
                 return isOwed
-                        ? new Report("progressing", "it cannot be read whether the undo is in effect", false)
-                        : new Report("unknown", "it cannot be read whether the change is in effect", false);
+                        ? new Report("progressing", UNREAD + "the undo is in effect", false)
+                        : new Report("unknown", UNREAD + "the change is in effect", false);
             }
         }
         return isConfirmed

@@ -29,6 +29,9 @@ final class HealthCheck {
     private final String noun;
     private final Map<String, String> failed;
     private final List<String> absent;
+
+    /** Whether the absent members all answer, and only cannot be read. */
+    private final boolean areUnread;
     private final List<Member> pending = new ArrayList<>();
     private final Instant unsettledSince;
     private final boolean isLate;
@@ -57,6 +60,7 @@ final class HealthCheck {
                 .filter(member -> member.isAbsent() && member.hold() == null && !failed.containsKey(member.name()))
                 .map(Member::name)
                 .toList();
+        areUnread = subject.members(absent).allMatch(Member::isUnread);
     }
 
     /** The failed members in a memo. */
@@ -117,7 +121,7 @@ final class HealthCheck {
             return Optional.of(names(failed.keySet()) + " failed, and max-failed is " + policy.maxFailed() + example);
         }
         return isLate && hasTooManyAbsent()
-                ? Optional.of(names(absent) + " stayed absent, and max-absent is " + policy.maxAbsent())
+                ? Optional.of(names(absent) + (areUnread ? " could not be read after the change" : " stayed absent") + ", and max-absent is " + policy.maxAbsent())
                 : Optional.empty();
     }
 
@@ -133,7 +137,7 @@ final class HealthCheck {
     /** Says what the wave waits for; empty if every member is ready or within a budget. */
     Optional<String> waitingFor() {
         if (hasTooManyAbsent()) {
-            return Optional.of(names(absent) + " to come online (max-absent is " + policy.maxAbsent() + ")");
+            return Optional.of(names(absent) + (areUnread ? " to be readable" : " to come online") + " (max-absent is " + policy.maxAbsent() + ")");
         }
         return pending.isEmpty() ? Optional.empty() : Optional.of("the " + noun + " to be ready");
     }

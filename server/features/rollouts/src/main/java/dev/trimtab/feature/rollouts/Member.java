@@ -37,6 +37,11 @@ record Member(
         return reason.startsWith(Evidence.DIFFERS);
     }
 
+    /** Whether its backend has taken the last transaction, and no read has confirmed that. */
+    boolean isUnread() {
+        return reason.startsWith(Evidence.UNREAD);
+    }
+
     /** Whether an undo has left a value that somebody has set at its device. */
     boolean keepsOwnValue() {
         return isReady && reason.contains("the device keeps its own value");

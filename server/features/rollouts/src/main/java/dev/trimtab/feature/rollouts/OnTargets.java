@@ -146,6 +146,17 @@ abstract class OnTargets implements Subject {
     }
 
     @Override
+    public void readAgain(Collection<String> names) {
+        List<Member> due = members(names)
+                .filter(member -> member.isUnread() && poll.verifications().mayReadAgain(target(member)))
+                .toList();
+        if (!due.isEmpty()) {
+            var _ = ask(due, target -> poll.backends().drift(target).isEmpty());
+            members = Suppliers.memoize(this::read);
+        }
+    }
+
+    @Override
     public List<Member> silent(List<Member> some) {
         // Nothing follows the comparison of a single wave, so its login is the newest answer.
         Set<String> answered =

@@ -204,6 +204,9 @@ public final class RolloutSteps {
             return confirm(memo.deepCopy());
         }
         boolean wasReady = call.memo().has("wasReady");
+        if (!wasReady) {
+            subject.readAgain(rollout.clusters(rollout.wave()));
+        }
         HealthCheck check = check(wasReady ? Set.of() : fresh());
         if (check.problem().isPresent()) {
             return new Done(check.answer(), "");
@@ -511,6 +514,7 @@ public final class RolloutSteps {
         if (call.isDryRun()) {
             return new Done(JsonNodeFactory.instance.objectNode(), "");
         }
+        subject.readAgain(rollout.updated());
         List<Member> updated = subject.members(rollout.updated()).toList();
         List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
         List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
@@ -528,6 +532,7 @@ public final class RolloutSteps {
             return new StepFunction.Wait(JsonNodeFactory.instance.objectNode(), Verifier.RECOVERY, pause);
         }
         requireReadyAgain(updated);
+        subject.verifier().ifPresent(one -> one.noteUnconfirmedUndo(rollout.lastForward(), away));
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
@@ -570,6 +575,8 @@ public final class RolloutSteps {
         if (!keeping.isEmpty()) {
             String advice = keeping.stream().allMatch(Member::differs)
                     ? ". 'trimtab drift TARGET --correct --dry-run' shows what a correction would write"
+                    : keeping.stream().allMatch(Member::isUnread)
+                    ? ". The undo is acknowledged, and no read has confirmed it. Once the configuration can be read, run 'trimtab rollouts resume " + call.instance() + "'"
                     : ". The server retries the undo, and 'trimtab targets TARGET' says why it waits";
             throw new ProblemException(Problem.standard(
                     "communication",

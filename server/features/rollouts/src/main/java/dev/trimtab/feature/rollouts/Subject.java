@@ -50,6 +50,9 @@ interface Subject {
     /** Compares members with their configuration before they get the change, unless that was done after a time. */
     default void compare(Collection<String> names, Instant since) {}
 
+    /** Compares those of some members whose read-back has failed. Each is asked only now and then. */
+    default void readAgain(Collection<String> names) {}
+
     /** Returns the members that seem to be there, and do not answer when they are asked. */
     default List<Member> silent(List<Member> members) {
         return List.of();

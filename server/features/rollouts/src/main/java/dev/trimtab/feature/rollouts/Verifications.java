@@ -35,6 +35,9 @@ final class Verifications {
     private final HealthReader.Sources sources;
     private final Cache<String, Boolean> triedLogins =
             CacheBuilder.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
+    private final Cache<TargetId, Boolean> triedReads =
+            CacheBuilder.newBuilder().expireAfterWrite(Duration.ofSeconds(15)).build();
+
     private final Cache<Scope, Snapshot> requested = CacheBuilder.newBuilder()
             .maximumSize(BASELINES_CACHED)
             .expireAfterWrite(Verifier.POLL.multipliedBy(2))
@@ -74,6 +77,11 @@ final class Verifications {
             }
         }
         return taken;
+    }
+
+    /** Whether it is time for another read of a target whose read-back has failed. */
+    boolean mayReadAgain(TargetId target) {
+        return triedReads.asMap().putIfAbsent(target, true) == null;
     }
 
     Optional<Suspensions> suspensions() {

@@ -228,6 +228,12 @@ record Verifier(OnTargets.Poll poll, HealthGate gate) {
                 back.stillBroken().getFirst().kind() == Snapshot.Kind.LOGIN ? POLL.multipliedBy(5) : pause(waited));
     }
 
+    void noteUnconfirmedUndo(long transaction, List<String> targets) {
+        store().find(transaction)
+                .filter(result -> !result.unconfirmedUndo().equals(targets))
+                .ifPresent(result -> store().put(result.withUnconfirmedUndo(targets)));
+    }
+
     /** Whether something has stayed broken after the undo of a transaction. */
     boolean hasNotRecovered(long transaction) {
         return store().find(transaction)

@@ -205,6 +205,10 @@ public final class HealthReport {
                                 result.isCut() || hidesLoss,
                                 unwatched(result.gaps()))
                         .withCreated(Dtos.nullIfEmpty(created))
+                        .withUnconfirmedUndo(Dtos.nullIfEmpty(result.unconfirmedUndo().stream()
+                                .map(target -> visibility.apply(target).isPresent() ? target : "a target that you may not read")
+                                .distinct()
+                                .toList()))
                         .withBlindSpots(Dtos.nullIfEmpty(blindSpots(result.blindSpots(), result.changed()))))
                 .filter(_ -> seesAny);
     }

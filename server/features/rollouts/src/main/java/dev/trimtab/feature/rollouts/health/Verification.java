@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isCut whether there were more differences than are listed
  * @param blindSpots what the transaction touches, and nothing watches
  * @param changed how many targets with a backend it has changed
+ * @param unconfirmedUndo the targets that had not confirmed the undo when the rollout ended, and so may still have the change
  */
 public record Verification(
         long transaction,
@@ -33,12 +34,14 @@ public record Verification(
         boolean isCut,
         List<Gap> gaps,
         List<BlindSpot> blindSpots,
-        int changed) {
+        int changed,
+        List<String> unconfirmedUndo) {
     private static final int DIFFERENCES_MAX = 500;
     private static final int BLIND_SPOTS_MAX = 10_000;
 
-    public Verification { // a result of release 0.7.0 has none
+    public Verification { // a result of release 0.7.0 has neither
         blindSpots = Objects.requireNonNullElse(blindSpots, List.of());
+        unconfirmedUndo = Objects.requireNonNullElse(unconfirmedUndo, List.of());
     }
 
     /** The last two outcomes are those after the undo. */
@@ -168,7 +171,8 @@ public record Verification(
                 BlindSpot.of(after.changes(), after.before(), after.now()).stream()
                         .limit(BLIND_SPOTS_MAX)
                         .toList(),
-                after.changes().byTarget().size());
+                after.changes().byTarget().size(),
+                List.of());
     }
 
     /** Returns this verification with what only an earlier wave of its rollout has compared, such as the logins there. */
@@ -186,7 +190,8 @@ public record Verification(
                 isCut || earlier.isCut || all.size() > DIFFERENCES_MAX,
                 union(gaps, earlier.gaps, gap -> gap),
                 union(blindSpots, earlier.blindSpots, spot -> spot),
-                changed + earlier.changed);
+                changed + earlier.changed,
+                unconfirmedUndo);
     }
 
     private static <T> List<T> union(List<T> own, List<T> others, Function<T, Object> key) {
@@ -224,6 +229,11 @@ public record Verification(
                 all.values());
     }
 
+    public Verification withUnconfirmedUndo(List<String> targets) {
+        return new Verification(
+                transaction, rollout, outcome, totals, differences, isCut, gaps, blindSpots, changed, targets);
+    }
+
     /** What the undo has not mended. */
     public List<Difference> stillBroken() {
         return differences.stream().filter(Difference::isStillBroken).toList();
@@ -251,6 +261,7 @@ public record Verification(
                 isCut || all.size() > DIFFERENCES_MAX,
                 gaps,
                 blindSpots,
-                changed);
+                changed,
+                unconfirmedUndo);
     }
 }

@@ -65,6 +65,11 @@ final class VerificationText {
     }
 
     private static String outcome(VerificationDto result, List<RolloutClusterDto> members) {
+        if (!result.unconfirmedUndoOrEmpty().isEmpty()) {
+            return "failed, and " + ChangeText.names(result.unconfirmedUndoOrEmpty())
+                    + " may still have the change, since the undo is not confirmed there; "
+                    + (result.outcome().equals("recovered") ? "all that was watched works" : "see what is still broken");
+        }
         List<String> caveats = new ArrayList<>(result.blindSpotsOrEmpty());
         List<String> failed = names(members, Set.of("failed"));
         List<String> unverified = names(members, Set.of("pending", "absent", "held"));
