@@ -204,10 +204,15 @@ class RespelledEditsTest {
 
     @Test
     void automaticUndoKeepsAVlanThatHasBecomeTheLastOne() {
-        send("PATCH", "/system/v1.0.x/system/system/rollouts", json("{'policy': [{'name': 'slow', 'soak-time': 3000}]}"));
+        send(
+                "PATCH",
+                "/system/v1.0.x/system/system/rollouts",
+                json("{'policy': [{'name': 'slow', 'soak-time': 3000}]}"));
         String add = body(operation("add", vlansOf("single"), "'value': 30"));
         String url = "/api/v1/rollouts/"
-                + send("POST", "/api/v1/rollouts/changes?policy=slow", add).path("id").asText();
+                + send("POST", "/api/v1/rollouts/changes?policy=slow", add)
+                        .path("id")
+                        .asText();
         await().until(() -> send("GET", url, "").at("/waiting/for").asText().contains("soak time"));
         colleague(vlansOf("single"), "[30]");
 

@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.apply;
 
-import com.google.common.collect.Streams;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;

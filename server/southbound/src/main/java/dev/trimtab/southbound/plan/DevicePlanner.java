@@ -112,18 +112,16 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         if (!rewritten.isEmpty()) {
             Restoration whole = restoration.lacking(rewritten, goal.to(), entries.overwrittenBy(gone, goal.to()));
             plan = write(
-                    whole.keeping(new KeptDrift(state, whole, reads).find(List.of())),
-                    claims,
-                    options,
-                    mayReplace);
+                    whole.keeping(new KeptDrift(state, whole, reads).find(List.of())), claims, options, mayReplace);
         }
-        return plan.savingOrders(state).correcting(
-                state.sent().confirmed().isEmpty() ? List.of() : corrected(drift, goal, plan),
-                // Drift may have been the cause of a refusal.
-                found == null
-                        ? goal.known().hasRefused()
-                        : found.correctable(correction).size()
-                                < found.differences().count());
+        return plan.savingOrders(state)
+                .correcting(
+                        state.sent().confirmed().isEmpty() ? List.of() : corrected(drift, goal, plan),
+                        // Drift may have been the cause of a refusal.
+                        found == null
+                                ? goal.known().hasRefused()
+                                : found.correctable(correction).size()
+                                        < found.differences().count());
     }
 
     /** Two stored entries whose keys mean the same may be one at the device. The one that stays is written again when the other goes. */

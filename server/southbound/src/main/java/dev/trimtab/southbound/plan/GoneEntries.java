@@ -115,10 +115,11 @@ final class GoneEntries {
     /** An ordered list is sent as a whole, so the plan's places do not tell which of its entries are edited. */
     private static Stream<Path> changedIn(Path list, Plan plan) {
         Set<Path> nodes = new LinkedHashSet<>(List.of(list));
-        plan.from().forEach(one -> new ChangedNodes(one, plan.to(), List.of(list), _ -> false).walk(at -> {
-            nodes.add(at.path());
-            return false;
-        }));
+        plan.from()
+                .forEach(one -> new ChangedNodes(one, plan.to(), List.of(list), _ -> false).walk(at -> {
+                    nodes.add(at.path());
+                    return false;
+                }));
         return nodes.stream();
     }
 

@@ -110,7 +110,9 @@ record KeptDrift(DeliveryState state, Route route, Set<Path> restoredOrders, Dev
                 route.to().model(),
                 route.touched(),
                 list -> SharedDeviceDiff.placesEntries(route.from(), route.to(), list));
-        return ChangedPaths.outermost(Stream.concat(places.stream(), restoredOrders.stream()).toList()).stream()
+        return ChangedPaths.outermost(
+                        Stream.concat(places.stream(), restoredOrders.stream()).toList())
+                .stream()
                 .filter(place -> Nodes.isKnown(route.to().model(), place) && UserOrder.isList(at(place)))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.DeliveryState;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -17,6 +16,7 @@ import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;

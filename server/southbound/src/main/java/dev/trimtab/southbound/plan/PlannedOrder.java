@@ -39,8 +39,10 @@ record PlannedOrder(Plan plan, Node shown) {
         Set<Path> compared = Set.copyOf(common);
         return !after().stream().filter(compared::contains).toList().equals(common)
                 && plan.from().stream()
-                        .noneMatch(one ->
-                                entries(one).stream().filter(compared::contains).toList().equals(common));
+                        .noneMatch(one -> entries(one).stream()
+                                .filter(compared::contains)
+                                .toList()
+                                .equals(common));
     }
 
     private List<Path> before() {

@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.plan;
 
-import com.google.common.collect.Streams;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
@@ -478,7 +478,8 @@ public final class Replay {
                     .filter(node -> PlannedOrder.isUntouched(node)
                             && changed.places().stream().anyMatch(place -> Nodes.overlap(place, node.path()))
                             && state.history().undoesDifference(undo))
-                    .forEach(order -> restores.put(order.path(), new Node(order.path(), Kind.ORDER, order.text(), order.path())));
+                    .forEach(order ->
+                            restores.put(order.path(), new Node(order.path(), Kind.ORDER, order.text(), order.path())));
             for (Path entry : new GoneEntries(state, reads).lostBy(undo, intended)) {
                 if (!Nodes.at(intended, entry).isEmpty()) {
                     lost.add(entry);
@@ -598,6 +599,7 @@ public final class Replay {
     private Optional<TargetSnapshot> placed(boolean isWhole) {
         return present.filter(_ -> isWhole)
                 .map(tree -> Nodes.with(intended, tree.tree()))
-                .or(() -> Streams.findLast(from.stream().filter(one -> one.model().equals(intended.model()))));
+                .or(() ->
+                        Streams.findLast(from.stream().filter(one -> one.model().equals(intended.model()))));
     }
 }

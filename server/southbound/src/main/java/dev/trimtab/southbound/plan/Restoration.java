@@ -1,9 +1,7 @@
 package dev.trimtab.southbound.plan;
 
-import java.util.Optional;
-import java.util.LinkedHashSet;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -23,8 +21,10 @@ import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -122,7 +122,8 @@ public record Restoration(
                 ChangedNodes.order(intended, list, list).text().lines().toList());
         ListMultimap<String, String> followers = ArrayListMultimap.create();
         String last = "";
-        for (String entry : ChangedNodes.order(placed, list, list).text().lines().toList()) {
+        for (String entry :
+                ChangedNodes.order(placed, list, list).text().lines().toList()) {
             if (configured.contains(entry)) {
                 last = entry;
             } else {
@@ -132,7 +133,10 @@ public record Restoration(
         Stream<String> rest =
                 configured.stream().flatMap(entry -> Stream.concat(Stream.of(entry), followers.get(entry).stream()));
         return new Node(
-                list, Kind.ORDER, Stream.concat(followers.get("").stream(), rest).collect(Collectors.joining("\n")), list);
+                list,
+                Kind.ORDER,
+                Stream.concat(followers.get("").stream(), rest).collect(Collectors.joining("\n")),
+                list);
     }
 
     /** Returns this restoration with some drift at both ends of the route, so that the change leaves it as it is. */

@@ -1,10 +1,10 @@
 package dev.trimtab.southbound.plan;
 
-import com.google.common.collect.Maps;
-import com.google.common.collect.Iterables;
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -104,7 +104,11 @@ record ServiceLists(
         Set<String> named = Set.copyOf(earlier);
         var merged = new MergedOrder(
                 all.keySet().stream().filter(key -> !own.containsKey(key)).toList(),
-                Maps.filterKeys(all, key -> !own.containsKey(key) || named.contains(key.path().toString())).keySet());
+                Maps.filterKeys(
+                                all,
+                                key -> !own.containsKey(key)
+                                        || named.contains(key.path().toString()))
+                        .keySet());
         return merged.with(own.keySet(), Map.of(), _ -> false).stream()
                 .map(key -> requireNonNull(all.get(key)))
                 .toList();

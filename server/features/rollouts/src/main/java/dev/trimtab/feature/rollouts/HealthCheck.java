@@ -32,6 +32,7 @@ final class HealthCheck {
 
     /** Whether the absent members all answer, and only cannot be read. */
     private final boolean areUnread;
+
     private final List<Member> pending = new ArrayList<>();
     private final Instant unsettledSince;
     private final boolean isLate;
@@ -121,7 +122,8 @@ final class HealthCheck {
             return Optional.of(names(failed.keySet()) + " failed, and max-failed is " + policy.maxFailed() + example);
         }
         return isLate && hasTooManyAbsent()
-                ? Optional.of(names(absent) + (areUnread ? " could not be read after the change" : " stayed absent") + ", and max-absent is " + policy.maxAbsent())
+                ? Optional.of(names(absent) + (areUnread ? " could not be read after the change" : " stayed absent")
+                        + ", and max-absent is " + policy.maxAbsent())
                 : Optional.empty();
     }
 
@@ -137,7 +139,8 @@ final class HealthCheck {
     /** Says what the wave waits for; empty if every member is ready or within a budget. */
     Optional<String> waitingFor() {
         if (hasTooManyAbsent()) {
-            return Optional.of(names(absent) + (areUnread ? " to be readable" : " to come online") + " (max-absent is " + policy.maxAbsent() + ")");
+            return Optional.of(names(absent) + (areUnread ? " to be readable" : " to come online") + " (max-absent is "
+                    + policy.maxAbsent() + ")");
         }
         return pending.isEmpty() ? Optional.empty() : Optional.of("the " + noun + " to be ready");
     }

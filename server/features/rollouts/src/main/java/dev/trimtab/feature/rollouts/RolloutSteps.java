@@ -576,8 +576,9 @@ public final class RolloutSteps {
             String advice = keeping.stream().allMatch(Member::differs)
                     ? ". 'trimtab drift TARGET --correct --dry-run' shows what a correction would write"
                     : keeping.stream().allMatch(Member::isUnread)
-                    ? ". The undo is acknowledged, and no read has confirmed it. Once the configuration can be read, run 'trimtab rollouts resume " + call.instance() + "'"
-                    : ". The server retries the undo, and 'trimtab targets TARGET' says why it waits";
+                            ? ". The undo is acknowledged, and no read has confirmed it. Once the configuration can be read, run 'trimtab rollouts resume "
+                                    + call.instance() + "'"
+                            : ". The server retries the undo, and 'trimtab targets TARGET' says why it waits";
             throw new ProblemException(Problem.standard(
                     "communication",
                     502,

@@ -206,7 +206,9 @@ public final class HealthReport {
                                 unwatched(result.gaps()))
                         .withCreated(Dtos.nullIfEmpty(created))
                         .withUnconfirmedUndo(Dtos.nullIfEmpty(result.unconfirmedUndo().stream()
-                                .map(target -> visibility.apply(target).isPresent() ? target : "a target that you may not read")
+                                .map(target -> visibility.apply(target).isPresent()
+                                        ? target
+                                        : "a target that you may not read")
                                 .distinct()
                                 .toList()))
                         .withBlindSpots(Dtos.nullIfEmpty(blindSpots(result.blindSpots(), result.changed()))))

@@ -65,7 +65,9 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
         if (verification == null || verification.outcome().equals("passed")) {
             return ExitCode.REFUSED;
         }
-        return rollout.status().equals("rolled-back") && verification.outcome().equals("recovered") && verification.unconfirmedUndoOrEmpty().isEmpty()
+        return rollout.status().equals("rolled-back")
+                        && verification.outcome().equals("recovered")
+                        && verification.unconfirmedUndoOrEmpty().isEmpty()
                 ? ExitCode.UNDONE
                 : ExitCode.NOT_RECOVERED;
     }

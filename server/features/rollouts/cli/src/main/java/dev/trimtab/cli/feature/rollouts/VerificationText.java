@@ -68,7 +68,9 @@ final class VerificationText {
         if (!result.unconfirmedUndoOrEmpty().isEmpty()) {
             return "failed, and " + ChangeText.names(result.unconfirmedUndoOrEmpty())
                     + " may still have the change, since the undo is not confirmed there; "
-                    + (result.outcome().equals("recovered") ? "all that was watched works" : "see what is still broken");
+                    + (result.outcome().equals("recovered")
+                            ? "all that was watched works"
+                            : "see what is still broken");
         }
         List<String> caveats = new ArrayList<>(result.blindSpotsOrEmpty());
         List<String> failed = names(members, Set.of("failed"));
