@@ -219,7 +219,7 @@ class RespelledEditsTest {
         send("POST", url + "/abort", json("{'reason': 'enough'}"));
 
         await().until(() -> send("GET", url, "").has("ended"));
-        assertThat(send("GET", url, "").path("message").asText()).contains("somebody has set at the device");
+        assertThat(configuration()).doesNotContain("30");
         assertThat(vlans("single")).isEqualTo("[30]");
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import java.util.stream.Collectors;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -196,16 +197,21 @@ final class GoneEntries {
                 || !undo.change().model().equals(intended.model().id())) {
             return List.of();
         }
-        List<Path> lost = undo.edits().stream()
-                .flatMap(edit -> Nodes.instance(intended.model(), edit.path()).stream())
+        List<Path> lists = undo.edits().stream()
+                .flatMap(edit -> Stream.iterate(edit.path(), path -> !path.isRoot(), Path::parent))
+                .flatMap(path -> Nodes.instance(intended.model(), path).stream())
                 .filter(at -> UserOrder.isList(at) || UserOrder.isEntry(at))
                 .map(at -> Nodes.list(at.path()))
                 .distinct()
+                .toList();
+        if (lists.isEmpty() || !state.history().undoesDifference(undo)) {
+            return List.of();
+        }
+        return lists.stream()
                 .flatMap(list -> rewrittenWith(list, saved, intended))
                 .distinct()
                 .filter(entry -> !entry.hasWildcard() && isGone(PathResolver.logged(intended.model(), entry), intended))
                 .toList();
-        return !lost.isEmpty() && state.history().undoesDifference(undo) ? lost : List.of();
     }
 
     /** The entries that a list had at the device. At an exclusive one, all that is beside the list is written again too. */
@@ -219,7 +225,11 @@ final class GoneEntries {
                         && !Nodes.isDefault(node.instance().schema(), node.node()))
                 .map(node -> node.instance().path())
                 .filter(node -> !Nodes.isWithin(node, list));
-        return Stream.concat(order.text().lines().map(Path::parse), beside);
+        Set<Path> absent = saved.stream()
+                .filter(node -> node.kind() == Kind.ABSENT)
+                .map(Node::path)
+                .collect(Collectors.toSet());
+        return Stream.concat(order.text().lines().map(Path::parse), beside).filter(entry -> !absent.contains(entry));
     }
 
     /** Whether a node is such an entry, or is in one. */

@@ -475,9 +475,7 @@ public final class Replay {
             // A device that has not taken a change as it was sent may have moved entries that were to stay.
             saved.stream()
                     .flatMap(List::stream)
-                    .filter(node -> PlannedOrder.isUntouched(node)
-                            && changed.places().stream().anyMatch(place -> Nodes.overlap(place, node.path()))
-                            && state.history().undoesDifference(undo))
+                    .filter(node -> PlannedOrder.isUntouched(node) && isDisturbed(node, changed) && state.history().undoesDifference(undo))
                     .forEach(order ->
                             restores.put(order.path(), new Node(order.path(), Kind.ORDER, order.text(), order.path())));
             for (Path entry : new GoneEntries(state, reads).lostBy(undo, intended)) {
@@ -516,6 +514,15 @@ public final class Replay {
                         found::contains);
             }
         }
+    }
+
+    /** Whether the device shows that a list of an undo has lost entries of a saved order, or has them in another one. */
+    private boolean isDisturbed(Node order, ChangedNodes undo) {
+        List<String> saved = order.text().lines().toList();
+        return undo.places().stream().anyMatch(place -> Nodes.overlap(place, order.path()))
+                && present.map(tree -> ChangedNodes.order(Nodes.with(intended, tree.tree()), order.path(), order.path()))
+                        .filter(shown -> !shown.text().lines().filter(Set.copyOf(saved)::contains).toList().equals(saved))
+                        .isPresent();
     }
 
     private Optional<List<Node>> saved(Revision revision) {

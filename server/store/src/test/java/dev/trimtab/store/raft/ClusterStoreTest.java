@@ -67,7 +67,7 @@ class ClusterStoreTest implements ConfigStoreContract {
                 "n",
                 requireNonNull(tls),
                 List.of(),
-                Duration.ofSeconds(1), // a leader steps down after a pause of twice that
+                Duration.ofMillis(500), // a leader steps down after a pause of twice that
                 1 << 20,
                 versionKnown);
         var smallFiles = new RaftSettings.Bounds(16 * 1024, 64 * 1024, 1024 * 1024, 8);
