@@ -400,7 +400,8 @@ public final class Replay {
         List<Node> saved = saving.nodes().orElse(List.of());
         List<Node> more = restores.values().stream()
                 .filter(node -> saved.stream().noneMatch(other -> other.path().equals(node.path())))
-                .flatMap(node -> overwrittenBy(node, shown).stream())
+                .flatMap(node -> Stream.concat(overwrittenBy(node, shown).stream(), driftIn(node)))
+                .filter(node -> saved.stream().noneMatch(other -> other.path().equals(node.path())))
                 .toList();
         if (saving.isNew() && saving.nodes().isPresent() && !more.isEmpty()) {
             savings.put(
@@ -412,6 +413,20 @@ public final class Replay {
                             saving.named(),
                             true));
         }
+    }
+
+    /** The values that somebody has edited in a configured entry which an undo takes away again. */
+    private Stream<Node> driftIn(Node restored) {
+        if (restored.kind() != Kind.ABSENT
+                || Nodes.at(intended, restored.path()).stream().noneMatch(node -> Nodes.isEntity(node.instance()))) {
+            return Stream.empty();
+        }
+        var all = new Overwrites(
+                new ChangedNodes(intended, Nodes.empty(intended), List.of(restored.path()), _ -> false), intended, state, reads);
+        return present.stream()
+                .flatMap(tree -> all.in(tree, from, false).values().stream())
+                .filter(node -> node.kind() == Kind.VALUE)
+                .map(node -> all.storable(new Node(node.path(), Kind.VALUE, node.text(), restored.cause())));
     }
 
     private Optional<Node> overwrittenBy(Node restored, TargetSnapshot shown) {

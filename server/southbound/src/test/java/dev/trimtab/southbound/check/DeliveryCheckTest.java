@@ -104,6 +104,18 @@ class DeliveryCheckTest {
             LEAF_LIST       | REPORT | false | service search[.=s], import, colleague -search[.=a], ignored_set, service search[.=s]
             RANGES          | REPORT | false | lost_answer, value vlan[.=4], change -vlan, failed_read, timer
             ORDERED_LIST    | REPORT | false | change rule[a]/action=drop, change rule[u]/action=drop ^rule[u], colleague ^rule[b], ignored_updates, undo 2
+            ORDERED_LIST    | REPORT | false | change rule[a]/action=drop, colleague ^rule[b], failed_read, undo 1, timer
+            ORDERED_LIST    | REPORT | false | change rule[u]/action=drop ^rule[u], change rule[a]/action=drop, service rule[s]/action=log, adopt, undo 2
+            ORDERED_LIST    | REPORT | false | import, colleague ^rule[b], change ^rule[b], colleague -rule[a], undo 2
+            ORDERED_LIST    | REPORT | false | import, colleague -rule[a], change rule[a]/action=drop, lost_answer, change rule[u]/action=drop ^rule[u]
+            ORDERED_LIST    | REPORT | false | colleague ^rule[b], import, change rule[u]/action=drop ^rule[u], colleague ^rule[b], change -rule[a]
+            ORDERED_LIST    | REPORT | false | change rule[a]/action=drop, change -rule[a], colleague ^rule[b], ignored_set, undo 2
+            ORDERED_LIST    | REPORT | false | service rule[s]/action=log, change rule[a]/action=drop, change rule[u]/action=drop ^rule[u], undo 2, undo 4
+            ORDERED_LIST    | CORRECT | false | change rule[u]/action=drop ^rule[u], lost_answer, change rule[a]/action=drop, undo 2
+            ORDERED_LIST    | CORRECT | false | import, colleague -rule[a], ignored_updates, change rule[a]/action=drop, undo 2
+            PRESENCE        | CORRECT | false | import, refusal, change ntp/server=u, failed_read, change -ntp/peer
+            PRESENCE        | CORRECT | false | import, colleague -ntp, change ntp/server=u, colleague ntp/peer=c, undo 2
+            LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], failed_read, value search[.=c], restart
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
@@ -116,6 +128,14 @@ class DeliveryCheckTest {
                 .containsSubsequence(
                         "status=differs", "/box/rule[name=a] is missing on the device; it is written whole")
                 .endsWith("state=State[sync=in-sync, message=]]\n");
+    }
+
+    @Test
+    void undoOfAnEditLeavesTheOrderThatAColleagueHasMadeSince() {
+        assertThat(story(Shape.ORDERED_LIST, "change rule[a]/action=drop, colleague ^rule[b], undo 1"))
+                .doesNotContain("gets the order")
+                .contains("[/box/rule[name=b], /box/rule[name=a]], transactions=2")
+                .endsWith("\n");
     }
 
     @Test

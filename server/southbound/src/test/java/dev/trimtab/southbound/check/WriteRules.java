@@ -45,10 +45,19 @@ record WriteRules(Round round, Promise promise) {
                             : !before.hasValues()
                                     || had.differences(before.values()).stream()
                                             .filter(statement::covers)
+                                            .filter(node -> !isAfterRetry(statement, node))
                                             .allMatch(statement::leavesOut),
                     "1 a statement is wrong about the device",
                     statement);
         }
+    }
+
+    /** A drift check may follow the retry of a change in the same step, and then sees what that has written. */
+    private boolean isAfterRetry(Statement statement, String node) {
+        return statement.source() == Statement.Source.AUDIT
+                && round.step().kind() == Step.Kind.TIMER
+                && round.changes(node)
+                && statement.before().values().agrees(round.wanted(), node);
     }
 
     private void judgeParts(String node) {
