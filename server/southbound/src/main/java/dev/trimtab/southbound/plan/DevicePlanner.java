@@ -115,7 +115,13 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
                     whole.keeping(new KeptDrift(state, whole, reads).find(List.of())),
                     claims,
                     // An entry that could not be read may be there after all, with the values that the change deletes.
-                    options.deleting(plan.isUnread() ? plan.removed().stream().filter(path -> Nodes.isWithin(path, gone)).toList() : List.of()), mayReplace);
+                    options.deleting(
+                            plan.isUnread()
+                                    ? plan.removed().stream()
+                                            .filter(path -> Nodes.isWithin(path, gone))
+                                            .toList()
+                                    : List.of()),
+                    mayReplace);
         }
         return plan.savingOrders(state)
                 .correcting(
@@ -143,7 +149,9 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
         return withRepairs(drift, goal, plan).stream()
                 .filter(edit -> edit instanceof Edit.Put ? plan.sets(edit.path()) : plan.deletes(edit.path()))
                 .filter(edit -> !(plan.restoration().drifted().contains(edit.path())
-                        && Nodes.json(plan.to(), edit.path()).filter(json -> edit instanceof Edit.Put put && json.equals(put.json())).isEmpty()))
+                        && Nodes.json(plan.to(), edit.path())
+                                .filter(json -> edit instanceof Edit.Put put && json.equals(put.json()))
+                                .isEmpty()))
                 .toList();
     }
 

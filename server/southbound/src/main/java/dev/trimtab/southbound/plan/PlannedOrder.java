@@ -27,7 +27,9 @@ record PlannedOrder(Plan plan, Node shown) {
     /** Returns the order as it is stored. One that the plan leaves as it is has no cause, so an undo keeps what others move meanwhile. */
     Node toSave() {
         boolean isUntouched = after().equals(before())
-                && plan.restoration().released().stream().noneMatch(edit -> !edit.path().isRoot() && Nodes.list(edit.path()).equals(shown.path()))
+                && plan.restoration().released().stream()
+                        .noneMatch(edit ->
+                                !edit.path().isRoot() && Nodes.list(edit.path()).equals(shown.path()))
                 && Route.haveModel(plan.from(), plan.to())
                 && plan.from().stream().noneMatch(one -> UserOrder.placesEntries(plan.to(), one, shown.path()));
         return isUntouched ? new Node(shown.path(), Kind.ORDER, shown.text(), Path.ROOT) : shown;

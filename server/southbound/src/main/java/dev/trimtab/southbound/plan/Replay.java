@@ -422,7 +422,10 @@ public final class Replay {
             return Stream.empty();
         }
         var all = new Overwrites(
-                new ChangedNodes(intended, Nodes.empty(intended), List.of(restored.path()), _ -> false), intended, state, reads);
+                new ChangedNodes(intended, Nodes.empty(intended), List.of(restored.path()), _ -> false),
+                intended,
+                state,
+                reads);
         return present.stream()
                 .flatMap(tree -> all.in(tree, from, false).values().stream())
                 .filter(node -> node.kind() == Kind.VALUE)
@@ -490,7 +493,9 @@ public final class Replay {
             // A device that has not taken a change as it was sent may have moved entries that were to stay.
             saved.stream()
                     .flatMap(List::stream)
-                    .filter(node -> PlannedOrder.isUntouched(node) && isDisturbed(node, changed) && state.history().undoesDifference(undo))
+                    .filter(node -> PlannedOrder.isUntouched(node)
+                            && isDisturbed(node, changed)
+                            && state.history().undoesDifference(undo))
                     .forEach(order ->
                             restores.put(order.path(), new Node(order.path(), Kind.ORDER, order.text(), order.path())));
             for (Path entry : new GoneEntries(state, reads).lostBy(undo, intended)) {
@@ -535,8 +540,13 @@ public final class Replay {
     private boolean isDisturbed(Node order, ChangedNodes undo) {
         List<String> saved = order.text().lines().toList();
         return undo.places().stream().anyMatch(place -> Nodes.overlap(place, order.path()))
-                && present.map(tree -> ChangedNodes.order(Nodes.with(intended, tree.tree()), order.path(), order.path()))
-                        .filter(shown -> !shown.text().lines().filter(Set.copyOf(saved)::contains).toList().equals(saved))
+                && present.map(tree ->
+                                ChangedNodes.order(Nodes.with(intended, tree.tree()), order.path(), order.path()))
+                        .filter(shown -> !shown.text()
+                                .lines()
+                                .filter(Set.copyOf(saved)::contains)
+                                .toList()
+                                .equals(saved))
                         .isPresent();
     }
 

@@ -321,7 +321,9 @@ final class CheckRunner {
 
     private void tell(Attempt attempt, Evidence evidence) {
         // The correction that follows a difference in the same step does not change the result of the transaction.
-        status = status.equals("differs") && attempt.changes().isEmpty() ? status : evidence.status().word();
+        status = status.equals("differs") && attempt.changes().isEmpty()
+                ? status
+                : evidence.status().word();
         message += evidence.remark();
         if (evidence.status() == TargetResult.Status.DIFFERS) {
             attempt.changes().forEach(one -> store.differed.add(one.transaction()));

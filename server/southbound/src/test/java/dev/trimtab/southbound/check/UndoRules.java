@@ -22,7 +22,8 @@ record UndoRules(Round round, Effect undone) {
         require(
                 !undone.wasRead()
                         || isUnverified()
-                        || round.told().from(Statement.Source.AUDIT).stream().anyMatch(one -> one.after().kind() == Kind.ORDER)
+                        || round.told().from(Statement.Source.AUDIT).stream()
+                                .anyMatch(one -> one.after().kind() == Kind.ORDER)
                         || !had.rules().equals(undone.after().rules())
                         || has.hasOrderOf(undone.before()),
                 "3 an undo does not restore the order",
