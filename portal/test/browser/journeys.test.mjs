@@ -208,7 +208,8 @@ it('offers only free ports and the next free values, and duplicates no unique va
 
   await page.goto(`${portal.url}/portal/targets/sites/new?path=/site[name=berlin]/prefix`);
   await page.getByRole('textbox', { name: 'Subnet' }).fill('/26');
-  await press(page, 'Next free /26');
+  // A message about the unfinished value may move the button during a click.
+  await page.getByRole('button', { name: 'Next free /26' }).press('Enter');
   await page.waitForFunction(() => document.getElementById('field-cidr').value === '10.0.0.128/26');
   await page.getByRole('link', { name: /^Changes/ }).click();
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();

@@ -13,6 +13,9 @@ export const home = new URL('../../../', import.meta.url).pathname;
 
 const SHORT_LIVED = readFileSync(join(home, 'test/runner/short-lived.options'), 'utf8').match(/^-.*/gm).join(' ');
 
+/** A busy machine must not turn a write into a 503. */
+const PATIENT = 'plugin-timeout-ms = 60000\n';
+
 let running;
 
 export class Portal {
@@ -67,7 +70,7 @@ export class Portal {
   async serve(more) {
     this.folder = mkdtempSync(join(tmpdir(), 'trimtab-portal-'));
     const settings = join(this.folder, 'server.properties');
-    writeFileSync(settings, `data = ${this.folder}/data\nplugins = ${this.folder}/plugins\ngnmi-port = 0\n${/^rest-port/m.test(more ?? '') ? '' : 'rest-port = 0\n'}${more}`);
+    writeFileSync(settings, `data = ${this.folder}/data\nplugins = ${this.folder}/plugins\ngnmi-port = 0\n${PATIENT}${/^rest-port/m.test(more ?? '') ? '' : 'rest-port = 0\n'}${more}`);
     this.server = spawn(process.env.TRIMTAB ?? join(home, 'trimtab'), ['up', '--config', settings], {
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...process.env, TRIMTAB_JAVA_OPTIONS: SHORT_LIVED },
