@@ -576,7 +576,7 @@ public final class RolloutSteps {
             String advice = keeping.stream().allMatch(Member::differs)
                     ? ". 'trimtab drift TARGET --correct --dry-run' shows what a correction would write"
                     : keeping.stream().allMatch(Member::isUnread)
-                            ? ". The undo is acknowledged, and no read has confirmed it. Once the configuration can be read, run 'trimtab rollouts resume "
+                            ? ". The undo is acknowledged, and no read has confirmed it. 'trimtab drift TARGET' shows whether the device has it. Correct it if not, and run 'trimtab rollouts resume "
                                     + call.instance() + "'"
                             : ". The server retries the undo, and 'trimtab targets TARGET' says why it waits";
             throw new ProblemException(Problem.standard(
