@@ -327,6 +327,22 @@ class RespelledEditsTest {
     }
 
     @Test
+    void keyThatIsNoValueOfItsTypeIsRefusedInEachKindOfEdit() {
+        String wrong = INSTANCE + "/neighbor[address=nobody]";
+
+        for (String kind : List.of("create", "replace", "update")) {
+            assertThat(refusal(kind, wrong, "'value': {'address': '2001:db8::2'}"))
+                    .contains("nobody");
+        }
+        for (String kind : List.of("add", "remove")) {
+            assertThat(refusal(kind, wrong + "/config/import-policy", "'value': 'rest'"))
+                    .contains("nobody");
+        }
+        assertThat(refusal("replace", wrong + "/address", "'value': '2001:db8::2'"))
+                .contains("nobody");
+    }
+
+    @Test
     void entryKeepsItsStoredSpellingAtADeviceWithAnotherOne() {
         String neighbor = INSTANCE + "/neighbor[address=2001:DB8::A]";
         applied("update", neighbor, "'value': {'config': {'address': '2001:DB8::A'}}, 'import': true");

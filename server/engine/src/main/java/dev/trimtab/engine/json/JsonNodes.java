@@ -11,6 +11,7 @@ import dev.trimtab.engine.schema.HashCollisions;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.WrongKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -353,7 +354,8 @@ final class JsonNodes {
         if (given == null && members.begin(key)) {
             members.add(key, ImmutableNodes.leafNode(key.id(), requireNonNull(wanted)));
         } else if (given != null && wanted != null && !wanted.equals(given)) {
-            if (key.type().meaning(wanted).equals(key.type().meaning(given))) {
+            if (!(wanted instanceof WrongKey)
+                    && key.type().meaning(wanted).equals(key.type().meaning(given))) {
                 members.add(key, ImmutableNodes.leafNode(key.id(), wanted)); // replaces the other spelling
                 return wanted;
             }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 
 /** Stands in a place for the value of a key whose text is no value of the key's type. */
-record WrongKey(String text, InvalidValueException reason) {
+public record WrongKey(String text, InvalidValueException reason) {
 
     static Object orValue(SchemaNode key, String text, Path path) {
         try {
