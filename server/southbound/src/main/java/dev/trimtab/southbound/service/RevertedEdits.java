@@ -36,7 +36,11 @@ public final class RevertedEdits {
 
     private boolean isComplete;
 
-    /** @param isComplete whether the device could be read wherever that was needed */
+    /**
+     * What the search has found.
+     *
+     * @param isComplete whether the device could be read wherever that was needed
+     */
     public record Found(List<Path> places, boolean isComplete) {}
 
     /** Compares the target's device with its configuration, unless a drift check has done that since a time. Blocks. */
