@@ -68,7 +68,8 @@ record PlantedFault(String name, Shape shape, Policy policy, String rule, Plant 
                         at("search[.=s]", "-search[.=a]")),
                 new PlantedFault(
                         "another secret", Shape.READABLE_SECRET, UNSHOWN, at("access/token=u", "access/token=z")),
-                new PlantedFault("a reordered list", Shape.ORDERED_LIST, UNRESTORED, at("rule[a]/action=drop", "^rule[b]")),
+                new PlantedFault(
+                        "a reordered list", Shape.ORDERED_LIST, UNRESTORED, at("rule[a]/action=drop", "^rule[b]")),
                 new PlantedFault(
                         "a dropped move",
                         Shape.ORDERED_LIST,
