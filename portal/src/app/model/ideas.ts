@@ -22,6 +22,7 @@ const SETTINGS = new Map<string, string>([
   ['observe-only', IDEAS.may],
   ['drift', IDEAS.may],
   ['drift-interval', IDEAS.may],
+  ['drift-events', IDEAS.may],
   ['on-removal', IDEAS.may],
   ['exclusive', IDEAS.ours],
   ['strict-path', IDEAS.ours],

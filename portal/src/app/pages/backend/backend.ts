@@ -122,6 +122,7 @@ export class BackendPage {
       .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
   );
   protected readonly isObserved = computed(() => !!this.shown()?.state?.['observe-only']);
+  protected readonly hasEvents = computed(() => this.shown()?.state?.['drift-detection'] === 'events');
   protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
   protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : this.isObserved() ? 'adopt' : (this.connection().drift ?? 'correct')]);
   protected readonly may = computed(() => (this.isObserved() ? OBSERVING : POLICIES[this.connection().drift ?? 'correct']));

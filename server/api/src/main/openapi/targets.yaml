@@ -809,6 +809,10 @@ components:
             checked: {type: string, format: date-time}
             differences: {type: integer}
             additions: {type: integer, description: Nodes that others have added and that are not drift.}
+            authors: {type: string, description: 'Whom a device names as the authors of the differences, or that it names nobody.'}
+            awaits-policy: {type: boolean, description: True while the policy `correct` or `adopt` has not had its turn at the differences.}
+        drift-detection: {type: string, enum: [events, timer], description: 'Whether a connected device''s events start a comparison, or only the timer does.'}
+        no-events: {type: string, description: Why only the timer finds the device's drift.}
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
@@ -872,6 +876,24 @@ components:
           description: For each difference, the backend's value (`before`) and the configured value (`after`).
           items: {$ref: '#/components/schemas/ApiEdit'}
         more: {type: boolean, description: Whether there are more than are listed.}
+        changed-by:
+          title: DriftAuthors
+          type: object
+          description: Who has made the differences at a device. That is the device's claim, and untrusted text.
+          required: [text, authors, others]
+          properties:
+            text: {type: string, description: 'The claim in words, also if the device names nobody.'}
+            authors:
+              type: array
+              description: At most five.
+              items:
+                title: DriftAuthor
+                type: object
+                required: [user]
+                properties:
+                  user: {type: string}
+                  source: {type: string, description: The address from which the user has logged in.}
+            others: {type: boolean, description: Whether there may be authors who are not named.}
         revoked:
           type: array
           description: After a restore, the paths of the SIM cards and accounts that have no access at the backend, and that a correction would give it again.

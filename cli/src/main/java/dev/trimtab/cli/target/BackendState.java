@@ -45,6 +45,8 @@ final class BackendState {
                 facts,
                 "drift",
                 differences == 0 ? "" : "differences: " + differences + "; see 'drift " + target.name() + "'");
+        fact(facts, "changed by", answer.at("/state/drift/authors").asText());
+        fact(facts, "drift is found", detection(state));
         int additions = answer.at("/state/drift/additions").asInt();
         fact(facts, "added by others", additions == 0 ? "" : additions + "; see 'drift " + target.name() + "'");
         state.moduleDifferenceOrEmpty().forEach(one -> fact(facts, "differs", one));
@@ -69,6 +71,14 @@ final class BackendState {
             lines.add("").addAll(systems.lines());
         }
         return lines.toList();
+    }
+
+    private static String detection(TargetStateDto state) {
+        return switch (state.driftDetectionOr("")) {
+            case "events" -> "by the device's events, and by the timer";
+            case "timer" -> "only by the timer: " + state.noEventsOr("");
+            default -> "";
+        };
     }
 
     static String sync(String sync, boolean isPartlyInEffect) {

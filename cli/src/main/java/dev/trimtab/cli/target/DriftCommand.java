@@ -292,6 +292,9 @@ public final class DriftCommand {
             drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), intended(edit)));
             lines.addAll(table.lines());
         }
+        if (drift.changedBy() != null) {
+            lines.add("{}", drift.changedBy().text());
+        }
         return lines.add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
                 .toList();
     }

@@ -201,10 +201,10 @@ public final class Southbound implements Backends, AutoCloseable {
         var initialSync = new InitialSync(Duration.ofSeconds(2));
         initialSync.begin(controllers.configured().filter(this::drives).toList());
         releases.start(supervisor, transactions::awaitLog);
-        Adoption adoption = (source, present, operations) -> transactions.commit(new Command(
+        Adoption adoption = (source, present, operations, comment) -> transactions.commit(new Command(
                         BACKENDS,
                         operations,
-                        "taken over from the backend",
+                        comment,
                         "",
                         Map.of(source.target(), present),
                         false)

@@ -453,6 +453,18 @@ class NetconfTest {
         assertThat(other.read("running", "//power")).containsExactly("1");
     }
 
+    @Test
+    void colleaguesCommitShowsAsDriftWithTheirName() throws Exception {
+        start();
+        connect(",'drift':'report','drift-interval':604800");
+        apply("PUT", radio, "{'power':1}");
+        awaitState("\"drift-detection\":\"events\"");
+
+        other.run(Ncclient.edit("candidate", "<power>2</power>"), "<commit/>");
+
+        awaitState("drifted", "the device names the author netconf from 127.0.0.1\"");
+    }
+
     private void start(String... options) throws Exception {
         device = new Netconfd(Program.HOME, folder.resolve(name), options);
         relay = Relay.to(device.port());

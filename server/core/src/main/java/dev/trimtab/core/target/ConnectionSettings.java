@@ -147,11 +147,12 @@ public record ConnectionSettings(
             Duration interval,
             boolean readsBack,
             List<RulePattern> strictPaths,
-            List<RulePattern> hashedPaths) {
+            List<RulePattern> hashedPaths,
+            Events events) {
         public static final Drift DEFAULT = new Drift(Policy.CORRECT, Duration.ofMinutes(5));
 
         public Drift(Policy policy, Duration interval) {
-            this(policy, interval, true, List.of(), List.of());
+            this(policy, interval, true, List.of(), List.of(), Events.REPORT);
         }
 
         public boolean isStrict(Path node) {
@@ -160,6 +161,16 @@ public record ConnectionSettings(
 
         public boolean isHashed(Path leaf) {
             return hashedPaths.stream().anyMatch(pattern -> pattern.covers(leaf));
+        }
+
+        /** The reaction to a device's event that its configuration has changed. */
+        public enum Events {
+            /** The server asks for none. */
+            OFF,
+            /** The device is compared, and the policy waits for its interval. */
+            REPORT,
+            /** The device is compared, and the policy is applied. */
+            AT_ONCE
         }
 
         /** The reaction to drift. */

@@ -12,6 +12,7 @@ import java.util.function.Function;
  * @param allowsSha1 whether SSH may use a key exchange with SHA-1
  * @param offersBase11 whether the hello has base:1.1 beside base:1.0
  * @param usesRemove whether nodes are deleted with {@code remove}, and not with {@code delete}
+ * @param hasNotificationSession whether notifications get a session of their own
  * @param stateInterval between two reads of the state that nobody has asked for
  */
 public record NetconfSettings(
@@ -27,6 +28,7 @@ public record NetconfSettings(
         boolean usesInsert,
         boolean confirmsCommits,
         boolean savesStartup,
+        boolean hasNotificationSession,
         Duration stateInterval) {
 
     /** The profile with a name of the system model's leaf {@code profile}, and the single settings by the names of their leaves. */
@@ -47,6 +49,7 @@ public record NetconfSettings(
                 flag.test("insert", true),
                 flag.test("confirmed-commit", true),
                 flag.test("save-startup", true),
+                flag.test("notification-session", false),
                 Duration.ofSeconds(
                         setting.apply("state-interval").map(Long::parseLong).orElse(60L)));
     }

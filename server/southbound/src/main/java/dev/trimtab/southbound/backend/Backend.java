@@ -362,6 +362,15 @@ public interface Backend extends AutoCloseable {
     void follow(Path path, ReportListener follower);
 
     /**
+     * Has the events about a device's configuration sent to a listener, in each session. It is called at most once, before any read.
+     *
+     * @return false if the protocol has no such events, so that only the values of {@link #follow} can tell of a change
+     */
+    default boolean watchChanges(ChangeListener listener) {
+        return false;
+    }
+
+    /**
      * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
      * at most.
      */

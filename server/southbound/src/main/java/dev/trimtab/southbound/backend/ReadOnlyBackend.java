@@ -121,6 +121,11 @@ public final class ReadOnlyBackend implements Backend {
     }
 
     @Override
+    public boolean watchChanges(ChangeListener listener) {
+        return device.watchChanges(listener);
+    }
+
+    @Override
     public FetchedState refresh(List<Path> paths) {
         return device.refresh(paths);
     }

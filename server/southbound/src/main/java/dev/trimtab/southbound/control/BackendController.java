@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.control;
 
+import dev.trimtab.southbound.runner.LoopListener;
+import dev.trimtab.southbound.state.ChangeWatcher;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
@@ -694,8 +696,16 @@ public final class BackendController implements Controller {
     /** Opens a connection. Each change of its session wakes the loop and updates the observation. */
     private Backend connect() {
         stream.reset();
-        var backend = new AtomicReference<Backend>();
-        var observation = shared.targets()
+        var observe = new AtomicReference<Runnable>(() -> {});
+        Runnable onSession = () -> {
+            submit(new Event.Signalled());
+            observe.get().run();
+        };
+        Backend device = shared.connector()
+                .connect(id.target(), connection, () -> hold().record().identity(), onSession);
+        Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
+        ChangeWatcher watcher = watchChanges(opened);
+        shared.targets()
                 .find(id.target())
                 .map(view -> new Observation(
                         id,
@@ -705,19 +715,28 @@ public final class BackendController implements Controller {
                         systems -> submit(new Event.SystemsReported(List.copyOf(systems))),
                         shared.clock(),
                         shared.telemetry(),
-                        connection.telemetry().isEnabled() ? stream : null));
-        Runnable onSession = () -> {
-            submit(new Event.Signalled());
-            Backend connected = backend.get();
-            if (connected != null) {
-                observation.ifPresent(looks -> looks.look(connected));
-            }
-        };
-        Backend device = shared.connector()
-                .connect(id.target(), connection, () -> hold().record().identity(), onSession);
-        Backend opened = connection.isObserved() ? new ReadOnlyBackend(id.target(), device) : device;
-        backend.set(opened);
+                        connection.telemetry().isEnabled() ? stream : null,
+                        watcher))
+                .ifPresent(observation -> observe.set(() -> observation.look(opened)));
         onSession.run(); // the first session may have come before there was anybody to look
         return opened;
+    }
+
+    /** Asks a device for its events. Returns null unless they have to come from its streamed values. */
+    private @Nullable ChangeWatcher watchChanges(Backend backend) {
+        var listener = new LoopListener(runner, backend);
+        if (connection.adapter() != null || connection.drift().events() == ConnectionSettings.Drift.Events.OFF) {
+            listener.unavailable("the setting connection/drift-events is off");
+            return null;
+        }
+        if (backend.watchChanges(listener)) {
+            return null;
+        }
+        listener.unavailable(
+                connection.telemetry().isEnabled()
+                        ? "no subscription to the device brings values of its configuration"
+                        : "the setting connection/telemetry is off");
+        // At a device that has drifted, the return of a configured value is an event too.
+        return new ChangeWatcher(listener, () -> status().differs() ? List.of() : sent());
     }
 }

@@ -8,6 +8,9 @@ import java.util.List;
 /** Makes what a backend has the configuration of its target. */
 @FunctionalInterface
 public interface Adoption {
+    /** Begins the comment of each adoption. */
+    String COMMENT = "taken over from the backend";
+
     /**
      * Makes the changes, as one transaction.
      *
@@ -15,5 +18,5 @@ public interface Adoption {
      * @throws dev.trimtab.engine.failure.FailureException when that configuration is not valid; with {@code Conflict} if the target is at
      *     another revision by now: what somebody has just changed is not undone
      */
-    void commit(BackendId source, Revision present, List<Operation> operations);
+    void commit(BackendId source, Revision present, List<Operation> operations, String comment);
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.backend.Authors;
 import java.util.Optional;
 
 /**
@@ -7,8 +8,13 @@ import java.util.Optional;
  *
  * @param drift empty if it could not be compared
  * @param reason why it, or a part of it, could not; otherwise empty
+ * @param authors of the differences at a device
  */
-public record Checked(String backend, Optional<Drift> drift, String reason) {
+public record Checked(String backend, Optional<Drift> drift, String reason, Authors authors) {
+    public Checked(String backend, Optional<Drift> drift, String reason) {
+        this(backend, drift, reason, Authors.NONE);
+    }
+
     public static Checked unknown(String backend, String reason) {
         return new Checked(backend, Optional.empty(), reason);
     }

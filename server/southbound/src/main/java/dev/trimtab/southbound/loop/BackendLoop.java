@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.loop;
 
+import java.time.Duration;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.hold.Hold;
@@ -65,10 +67,13 @@ public final class BackendLoop {
                 next.comparisons.request(Watch.Due.LOOK);
             }
             case Event.SystemsReported(List<SystemHealth> systems) -> next.status.systems(systems);
+            case Event.ChangedByOthers(Authors authors, Duration lag) -> next.comparisons.changedByOthers(authors, lag);
+            case Event.EventsReported(String absence) -> next.comparisons.eventsReported(absence);
             case Event.TimerFired(Command.Timer timer) -> {
                 switch (timer) {
                     case ROUND -> next.rounds.wake();
                     case LOOK -> next.comparisons.request(Watch.Due.LOOK);
+                    case EVENT -> next.comparisons.eventIsDue();
                     case CHECK -> next.comparisons.request(Watch.Due.CHECK);
                 }
             }

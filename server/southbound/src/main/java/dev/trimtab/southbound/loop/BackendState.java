@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.southbound.state.ShownState;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.southbound.hold.Hold;
@@ -41,6 +42,13 @@ public record BackendState(
                 Delivery.STOPPED,
                 Watch.initial(settings.id().name()),
                 Status.INITIAL);
+    }
+
+    public ShownState shown() {
+        boolean isServedDevice = status.isConnected()
+                && delivery.session().isGreeted()
+                && delivery.session().traits().isDevice();
+        return status.shown(isServedDevice ? watch.events().absence() : null);
     }
 
     /** Whether no round is running, and none waits for the comparison of a held backend. */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
@@ -22,6 +23,8 @@ public sealed interface Command {
     enum Timer {
         ROUND,
         LOOK,
+        /** Ends the wait of a comparison that a device's event has asked for. */
+        EVENT,
         CHECK
     }
 
@@ -158,7 +161,7 @@ public sealed interface Command {
     record ReadDevice(boolean commits) implements OfComparison {}
 
     /** Commits the adoption of drift, unless the target is past a revision: {@link Event.Adopted}. */
-    record Adopt(Revision present, List<Operation> operations, Duration pause) implements OfComparison {}
+    record Adopt(Revision present, List<Operation> operations, Authors authors, Duration pause) implements OfComparison {}
 
     /** Finds the access that a correction would give back after a restore: {@link Event.ComparisonEnded}. */
     record EndComparison(boolean isAfterRestore, boolean differs) implements OfComparison {}

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.core.target.ConnectionSettings.Drift.Events;
+import java.util.Collections;
+import dev.trimtab.southbound.backend.Authors;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
@@ -44,6 +47,9 @@ final class ComparisonSteps {
     /** For so long after a change, a device may still show what it had before. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
+    /** One edit at a console may be several commits. */
+    private static final Duration EVENT_PAUSE = Duration.ofMillis(500);
+
     private final Transition next;
 
     private Watch.@Nullable Run running;
@@ -58,6 +64,7 @@ final class ComparisonSteps {
     private Instant corrected;
     private boolean isActing;
     private boolean isRequested;
+    private DeviceEvents events;
 
     ComparisonSteps(Transition next, Watch watch) {
         this.next = next;
@@ -77,6 +84,7 @@ final class ComparisonSteps {
         corrected = watch.response().corrected();
         isActing = watch.response().isActing();
         isRequested = watch.response().isRequested();
+        events = watch.events();
     }
 
     Watch get() {
@@ -86,7 +94,8 @@ final class ComparisonSteps {
                 ended,
                 failures,
                 new Watch.Findings(last, coverage, notImported, revoked),
-                new Watch.Response(settled, corrected, isActing, isRequested));
+                new Watch.Response(settled, corrected, isActing, isRequested),
+                events);
     }
 
     /** Many targets that begin together are not compared together. */
@@ -110,6 +119,29 @@ final class ComparisonSteps {
     /** An observed device is read after a transaction of somebody else. A running import may be that transaction. */
     void importSoon() {
         request(running == null ? Due.CHECK : Due.ROUND);
+    }
+
+    void changedByOthers(Authors authors, Duration lag) {
+        if (!next.rounds.isDevice()) {
+            return;
+        }
+        events = events.changed(authors);
+        DeviceEvents.Budget budget = events.budget();
+        if (!budget.isDue()) {
+            events = events.with(budget.take(next.now));
+            Duration pause = Collections.max(List.of(EVENT_PAUSE, lag, budget.pause(next.now)));
+            next.run(new Command.StartTimer(Command.Timer.EVENT, pause, false));
+        }
+    }
+
+    /** A correction at once would fight the colleague at the console, so that needs a setting. */
+    void eventIsDue() {
+        events = events.with(new DeviceEvents.Budget(events.budget().full(), false));
+        request(next.settings.isObserved() || next.policy().drift().events() == Events.AT_ONCE ? Due.CHECK : Due.LOOK);
+    }
+
+    void eventsReported(String absence) {
+        events = events.absent(absence);
     }
 
     void correctionRequested() {
@@ -138,9 +170,15 @@ final class ComparisonSteps {
         coverage = Coverage.NONE;
     }
 
+    void sessionChanged() {
+        forgetCoverage();
+        events = events.interrupted();
+    }
+
     /** A new session has compared the device by itself. */
-    void noteCoverage(Coverage found) {
+    void greeted(Coverage found, List<Edit> differences) {
         coverage = found;
+        events = events.compared(differences);
     }
 
     void on(Event.OfComparison result) {
@@ -181,6 +219,7 @@ final class ComparisonSteps {
     private void begun(TargetSnapshot intended, long session) {
         Status status = next.status.get();
         running = new Watch.Run(run().appliesPolicy(), status.doubts(), next.sent.snapshots());
+        events = events.comparing();
         Optional<TargetSnapshot> confirmed = next.sent.confirmed();
         Optional<String> troubled = status.troubledSystems(intended.target());
         if (!next.hold.isComparable()) {
@@ -293,16 +332,15 @@ final class ComparisonSteps {
 
     /** What a user has deleted returns only on request. */
     private void adopt(Drift drift, Set<Path> kept, TargetSnapshot intended, Duration pause) {
-        List<Operation> operations = drift.adoption(
-                intended,
-                drift.edits().stream()
-                        .filter(edit -> !kept.contains(edit.path()))
-                        .toList());
+        List<Edit> adopted = drift.edits().stream()
+                .filter(edit -> !kept.contains(edit.path()))
+                .toList();
+        List<Operation> operations = drift.adoption(intended, adopted);
         if (operations.isEmpty()) {
             end(pause);
         } else {
             isActing = true;
-            next.run(new Command.Adopt(intended.revision(), operations, pause));
+            next.run(new Command.Adopt(intended.revision(), operations, authorsOf(adopted), pause));
         }
     }
 
@@ -368,13 +406,27 @@ final class ComparisonSteps {
     private Drift show(Observed.Compared found, Predicate<Edit> counts) {
         Drift drift = Drift.of(found, next.now, counts);
         failures = 0;
-        last = new Checked(next.settings.id().name(), Optional.of(drift), found.remark());
+        events = events.compared(drift.edits());
+        last = new Checked(next.settings.id().name(), Optional.of(drift), found.remark(), authorsOf(drift.edits()));
         settled = drift.count() == 0 ? null : settled;
         if (!found.unknown().isEmpty()) {
             next.status.unverified(new Unknown(Cause.NOT_SHOWN, StateReport.notShown(found.unknown())));
         }
-        next.status.compared(drift.count(), found.additions().size(), run().doubts());
+        next.status.compared(
+                drift.count(), found.additions().size(), last.authors(), awaitsPolicy(drift), run().doubts());
         return drift;
+    }
+
+    private Authors authorsOf(List<Edit> differences) {
+        return next.rounds.isDevice() ? events.authorsOf(differences) : Authors.NONE;
+    }
+
+    /** Whether a device's drift may end at a check, since none has met any of it yet. */
+    private boolean awaitsPolicy(Drift drift) {
+        return next.rounds.isDevice()
+                && (next.policy().correctsDrift() || next.policy().adoptsDrift())
+                && !drift.edits().isEmpty()
+                && (settled == null || Collections.disjoint(wanted(settled.edits()), wanted(drift.edits())));
     }
 
     private void unverified(Unknown why) {

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.loop;
 
+import java.time.Duration;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
@@ -60,6 +62,16 @@ public sealed interface Event {
 
     /** An adapter says how its systems are. */
     record SystemsReported(List<SystemHealth> systems) implements Event {}
+
+    /**
+     * A device says that somebody else has changed its configuration.
+     *
+     * @param lag how long its reads may still show what it had before
+     */
+    record ChangedByOthers(Authors authors, Duration lag) implements Event {}
+
+    /** A device begins to send events, or has a reason not to. */
+    record EventsReported(String absence) implements Event {}
 
     record TimerFired(Command.Timer timer) implements Event {}
 

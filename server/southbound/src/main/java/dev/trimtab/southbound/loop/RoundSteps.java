@@ -81,6 +81,10 @@ final class RoundSteps {
                 activity, session, known, doubt, failures, provisional, ofParts, suspect, withoutOldValues, probed);
     }
 
+    boolean isDevice() {
+        return session.traits().isDevice();
+    }
+
     void start() {
         set(Delivery.STOPPED);
         activity = Activity.IDLE;
@@ -149,7 +153,7 @@ final class RoundSteps {
         if (changed.hasSessionRollback() && !next.sent.unconfirmed().isEmpty()) {
             next.run(new Command.StoreLostSession(next.sent.unconfirmed()));
         }
-        next.comparisons.forgetCoverage();
+        next.comparisons.sessionChanged();
         session = new Session(changed.session(), false, session.traits());
         boolean isConnected = changed.session() != 0;
         if (isConnected) {
@@ -239,7 +243,7 @@ final class RoundSteps {
                 && found.isConclusive()
                 && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(next.sent.confirmed().orElse(null));
-            next.comparisons.noteCoverage(next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE);
+            next.comparisons.greeted(next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE, found.edits());
             doubt = next.status.get().differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);

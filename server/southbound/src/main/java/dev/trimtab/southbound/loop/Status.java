@@ -78,7 +78,7 @@ public record Status(
         }
     }
 
-    public ShownState shown() {
+    ShownState shown(@Nullable String noEvents) {
         return new ShownState(
                 isConnected,
                 sync(),
@@ -87,7 +87,8 @@ public record Status(
                 revisions.applied(),
                 contact,
                 comparison,
-                systems);
+                systems,
+                noEvents);
     }
 
     /** The value of the leaf {@code sync}. */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.loop;
 
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.loop.Status.Phase;
 import dev.trimtab.southbound.observe.Observed.Unknown;
@@ -172,8 +173,8 @@ final class StatusSteps {
     }
 
     /** The backend was compared with what it was given, in a run that began after so many doubts. */
-    void compared(int differences, int additions, long doubtsBefore) {
-        comparison = new ShownState.Comparison(now, differences, additions);
+    void compared(int differences, int additions, Authors authors, boolean awaitsPolicy, long doubtsBefore) {
+        comparison = new ShownState.Comparison(now, differences, additions, authors.claim(), awaitsPolicy);
         contact = now;
         if (doubts == doubtsBefore && doubt != null) {
             doubt = null;

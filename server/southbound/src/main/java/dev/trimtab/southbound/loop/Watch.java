@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended counts the comparisons
  * @param failures in a row, for the backoff
  */
-public record Watch(@Nullable Run running, Due due, long ended, int failures, Findings findings, Response response) {
+public record Watch(@Nullable Run running, Due due, long ended, int failures, Findings findings, Response response, DeviceEvents events) {
     public static final String FAILED = "the comparison failed; the server's log has the cause";
 
     /** A look only reports, and a check applies the drift policy. Each covers those before it. */
@@ -65,6 +65,7 @@ public record Watch(@Nullable Run running, Due due, long ended, int failures, Fi
                 0,
                 new Findings(
                         Checked.unknown(backend, "it has not been compared yet"), Coverage.NONE, Set.of(), List.of()),
-                new Response(null, Instant.MIN, false, false));
+                new Response(null, Instant.MIN, false, false),
+                DeviceEvents.INITIAL);
     }
 }

@@ -119,7 +119,7 @@ public final class ComparisonCommands implements Controller {
             case Command.CompareHeld(TargetSnapshot confirmed, TargetSnapshot intended) ->
                 new Event.HeldCompared(intended, compareHeld(confirmed, intended), drivers.traits());
             case Command.ReadDevice(boolean commits) -> {
-                Event.OfComparison result = services.imports().run(commits, runner::isStopped);
+                Event.OfComparison result = services.imports().run(commits, runner);
                 if (result instanceof Event.DeviceRead read) {
                     context.report().notImported(read.leftOut());
                 }
@@ -231,7 +231,7 @@ public final class ComparisonCommands implements Controller {
 
     private String adopt(Command.Adopt adopt) {
         try {
-            services.adoption().commit(context.id(), adopt.present(), adopt.operations());
+            services.adoption().commit(context.id(), adopt.present(), adopt.operations(), adopt.authors().after(Adoption.COMMENT));
             return "";
         } catch (FailureException e) {
             return e.failure() instanceof Failure.Conflict

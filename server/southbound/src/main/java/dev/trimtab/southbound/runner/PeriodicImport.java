@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.runner;
 
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.loop.DeviceEvents;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -30,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,12 +56,12 @@ public final class PeriodicImport {
     }
 
     /** Reads the device when it is its turn. Unless {@code commits}, it only compares. */
-    Event.OfComparison run(boolean commits, BooleanSupplier isStopped) throws InterruptedException {
+    Event.OfComparison run(boolean commits, Runner runner) throws InterruptedException {
         turn.await(!commits);
         try {
             TargetSnapshot stored = stored();
             DeviceConfiguration found = drivers.get().discover(stored).beside(context.claimsOn(stored), stored);
-            return compare(stored, found, commits && !isStopped.getAsBoolean());
+            return compare(stored, found, commits && !runner.isStopped(), runner.state().watch().events());
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return new Event.DeviceUnread(new Observed.Unknown(
                     e instanceof BackendUnavailableException failure ? Cause.of(failure) : Cause.OTHER,
@@ -69,7 +71,7 @@ public final class PeriodicImport {
         }
     }
 
-    private Event.DeviceRead compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits)
+    private Event.DeviceRead compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits, DeviceEvents events)
             throws BackendRefusedException {
         TargetSnapshot device = found.snapshot(stored);
         if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
@@ -97,7 +99,7 @@ public final class PeriodicImport {
                             + stored.target() + " --adopt'";
         } else if (!edits.isEmpty() && commits) {
             try {
-                shown = commit(stored, found).orElse(null);
+                shown = commit(stored, found, stored.revision().equals(Revision.NONE) ? Authors.NONE : events.authorsOf(edits)).orElse(null);
                 edits = List.of();
             } catch (FailureException e) {
                 problem =
@@ -116,12 +118,12 @@ public final class PeriodicImport {
     }
 
     /** Returns the imported configuration, unless another transaction has followed it already. */
-    private Optional<TargetSnapshot> commit(TargetSnapshot stored, DeviceConfiguration found) {
+    private Optional<TargetSnapshot> commit(TargetSnapshot stored, DeviceConfiguration found, Authors authors) {
         TargetId target = stored.target();
         CommitResult result = commit.apply(new Command(
                         AUTHOR,
                         List.of(Operation.Replace.ofJson(target, Path.ROOT, found.json())),
-                        "observed at the device",
+                        authors.after("observed at the device"),
                         "",
                         Map.of(target, stored.revision()),
                         false)

@@ -293,19 +293,19 @@ public final class Runner {
             case Command.StartTimer(Command.Timer timer, Duration after, boolean hasJitter) -> {
                 Duration pause = hasJitter ? new Backoff(after, after).after(1) : after;
                 lane(timer).timers.put(timer, System.nanoTime() + pause.toNanos());
+                lane(timer).work.signal();
             }
             case Command.StopTimer(Command.Timer timer) -> lane(timer).timers.remove(timer);
         }
     }
 
-    /** A timer is started only by a result from its own lane, whose thread is then awake. */
     private Lane<?> lane(Command.Timer timer) {
         return timer == Command.Timer.ROUND ? rounds : comparisons;
     }
 
     private void publish() {
         if (lease != null && !isHoldUnstored) {
-            report.show(state.status().shown());
+            report.show(state.shown());
         }
     }
 

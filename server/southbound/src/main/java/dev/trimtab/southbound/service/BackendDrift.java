@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.service;
 
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -50,7 +51,8 @@ public record BackendDrift(Backends backends, ReadService reads) {
             boolean isCut,
             List<Edit> additions,
             List<Path> unknown,
-            Map<Path, String> defaults) {}
+            Map<Path, String> defaults,
+            Authors authors) {}
 
     /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */
     public List<VisibleDrift> compare(Principal principal, TargetId target) {
@@ -110,7 +112,8 @@ public record BackendDrift(Backends backends, ReadService reads) {
                             found.count() > found.edits().size() + found.unfit().size(),
                             VisibleEdits.told(visible.model(), found.additions(), visibility),
                             found.unknown().stream().filter(visibility::visible).toList(),
-                            defaults(visible, found));
+                            defaults(visible, found),
+                            one.authors());
                 })
                 .toList();
     }

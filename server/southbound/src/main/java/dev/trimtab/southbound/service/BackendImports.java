@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.service;
 
+import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
@@ -118,7 +119,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         return new Takeover(
                 drift.adoption(visible.view().snapshot(), edits),
                 Map.of(target, visible.revision()),
-                "taken over from the backend",
+                source.authors().after(Adoption.COMMENT),
                 joined(
                         visible.view()
                                 .snapshot()
@@ -340,7 +341,7 @@ public record BackendImports(Backends backends, ReadService reads, TransactionSe
         return new Takeover(
                 List.of(Operation.Replace.ofJson(target, Path.ROOT, found.json())),
                 Map.of(target, present),
-                "taken over from the backend",
+                Adoption.COMMENT,
                 "",
                 Map.of(target, Lineage.importFrom(BackendId.DEFAULT)));
     }

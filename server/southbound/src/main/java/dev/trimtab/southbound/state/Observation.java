@@ -44,6 +44,9 @@ public final class Observation {
     /** Null if the state is not followed. */
     private final @Nullable StateStream stream;
 
+    /** Null unless streamed values tell of changes. */
+    private final @Nullable ChangeWatcher watcher;
+
     private long session;
 
     public Observation(
@@ -54,7 +57,9 @@ public final class Observation {
             Consumer<List<SystemHealth>> onSystems,
             InstantSource clock,
             Telemetry telemetry,
-            @Nullable StateStream stream) {
+            @Nullable StateStream stream,
+            @Nullable ChangeWatcher watcher) {
+        this.watcher = watcher;
         this.id = id;
         this.model = model;
         this.targets = targets;
@@ -80,11 +85,13 @@ public final class Observation {
             StateStream followed = stream;
             if (followed != null && hasState(model.root())) {
                 telemetry.initialSync().awaitEnd();
+                StreamedConfiguration configuration =
+                        watcher == null ? null : new StreamedConfiguration(model, telemetry.leavesMax(), watcher);
                 new ReportSubscription(
                                 backend,
                                 now,
                                 Path.ROOT,
-                                () -> new Reported(id, model, targets, clock, telemetry, followed),
+                                () -> new Reported(id, model, targets, clock, telemetry, followed, configuration),
                                 telemetry.pacer().turn(),
                                 report::subscriptionError)
                         .begin();

@@ -59,6 +59,7 @@ final class Reported implements ReportListener {
     private final Telemetry telemetry;
     private final Shares.Lease room;
     private final StateStream stream;
+    private final @Nullable StreamedConfiguration configuration;
     private final Instant begun;
 
     /** The leaves that the present report has deleted, with their values. A poll deletes all, and tells most of them again. */
@@ -78,7 +79,9 @@ final class Reported implements ReportListener {
             Targets targets,
             InstantSource clock,
             Telemetry telemetry,
-            StateStream stream) {
+            StateStream stream,
+            @Nullable StreamedConfiguration configuration) {
+        this.configuration = configuration;
         this.stream = stream;
         this.telemetry = telemetry;
         this.room = telemetry.budget().lease(backend.toString());
@@ -102,6 +105,9 @@ final class Reported implements ReportListener {
         }
         TreeDraft now = draft;
         gone.forEach(path -> delete(now, path));
+        if (configuration != null) {
+            gone.forEach(path -> configuration.deleted(path, news));
+        }
         news.forEach(reading -> put(now, reading));
         deleted.forEach((leaf, value) -> {
             if (model.root()
@@ -117,6 +123,9 @@ final class Reported implements ReportListener {
     @Override
     public void synced() {
         stream.synced(this);
+        if (configuration != null) {
+            configuration.synced();
+        }
     }
 
     /** How long it has lasted. */
@@ -163,6 +172,9 @@ final class Reported implements ReportListener {
                 if (isStateLeaf(at)) {
                     putLeaf(now, at, decoded.node());
                     return;
+                }
+                if (configuration != null) {
+                    configuration.updated(at, decoded.node());
                 }
                 Set<Path> keyless = new LinkedHashSet<>();
                 Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
@@ -289,6 +301,9 @@ final class Reported implements ReportListener {
         if (ended == null) {
             ended = clock.instant();
             room.close();
+            if (configuration != null) {
+                configuration.ended();
+            }
             targets.show(backend.target(), backend.name(), model, null, clock.instant());
         }
     }

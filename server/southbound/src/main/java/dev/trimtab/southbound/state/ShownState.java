@@ -5,7 +5,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The leaves of a backend's state that follow from its loop. A null has no leaf. */
+/**
+ * The leaves of a backend's state that follow from its loop. A null has no leaf.
+ *
+ * @param noEvents why a connected device sends no events; empty if it does
+ */
 public record ShownState(
         boolean isConnected,
         String sync,
@@ -14,7 +18,8 @@ public record ShownState(
         @Nullable Revision applied,
         @Nullable Instant contact,
         @Nullable Comparison comparison,
-        List<SystemHealth> systems) {
+        List<SystemHealth> systems,
+        @Nullable String noEvents) {
     /** The last error. Its text may have secrets. */
     public record Problem(Cause cause, String text) {}
 
@@ -22,6 +27,8 @@ public record ShownState(
      * The result of the last comparison.
      *
      * @param additions how many nodes others have added, where that is no drift
+     * @param authors whom the device names for the differences; empty without any, and for an adapter
+     * @param awaitsPolicy whether the next drift check may end the differences
      */
-    public record Comparison(Instant checked, int differences, int additions) {}
+    public record Comparison(Instant checked, int differences, int additions, String authors, boolean awaitsPolicy) {}
 }

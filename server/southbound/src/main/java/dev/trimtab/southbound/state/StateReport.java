@@ -84,10 +84,19 @@ public final class StateReport {
             edits.add(new Edit.Delete(state.child("last-error"), "\"\""));
             edits.add(new Edit.Delete(state.child("cause"), "\"\""));
         }
+        edits.addAll(detection(now.noEvents()));
         if (!now.isConnected()) {
             edits.addAll(noted("subscription-error", ""));
         }
         report(edits);
+    }
+
+    private List<Edit> detection(@Nullable String noEvents) {
+        String detection = noEvents == null ? "" : noEvents.isEmpty() ? "events" : "timer";
+        return Stream.concat(
+                        noted("drift-detection", detection).stream(),
+                        noted("no-events", noEvents == null ? "" : noEvents).stream())
+                .toList();
     }
 
     private static Map<String, Object> leaves(ShownState shown) {
@@ -104,6 +113,12 @@ public final class StateReport {
             if (last.additions() > 0) {
                 drift.put("additions", last.additions());
             }
+            if (!last.authors().isEmpty()) {
+                drift.put("authors", last.authors());
+            }
+            if (last.awaitsPolicy()) {
+                drift.put("awaits-policy", true);
+            }
             leaves.put("drift", drift);
         }
         return leaves;
@@ -119,6 +134,7 @@ public final class StateReport {
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         edits.add(new Edit.Delete(state.child("observe-only"), "true"));
+        edits.addAll(detection(null));
         saved();
         expectedBack(null);
         notImported(List.of());

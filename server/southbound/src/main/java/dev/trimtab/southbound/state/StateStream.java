@@ -77,7 +77,7 @@ public final class StateStream {
     }
 
     /** An identity is given without its module, as hints have it. */
-    private static String word(String json) {
+    static String word(String json) {
         return json.substring(json.indexOf(':') + 1).replace("\"", "");
     }
 

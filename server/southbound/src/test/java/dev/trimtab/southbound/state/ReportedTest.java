@@ -99,7 +99,8 @@ class ReportedTest {
                 server.targets(),
                 () -> now,
                 telemetry,
-                stream);
+                stream,
+                null);
         reported.told(
                 List.of(),
                 IntStream.range(0, leaves)

@@ -1,5 +1,9 @@
 package dev.trimtab.api.rest.target;
 
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.contract.targets.DriftAuthorDto;
+import dev.trimtab.contract.targets.DriftAuthorsDto;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
@@ -77,6 +81,7 @@ public record DriftResource(BackendService backends, Changes changes) {
                                 .flatMap(one -> one.checked().stream())
                                 .min(Comparator.naturalOrder())
                                 .orElseThrow())
+                        .withChangedBy(changedBy(all))
                         .withMore(all.stream().anyMatch(VisibleDrift::isCut))
                         .withAdditions(Dtos.nullIfEmpty(TransactionJson.edits(all.stream()
                                 .flatMap(one -> one.additions().stream())
@@ -85,6 +90,21 @@ public record DriftResource(BackendService backends, Changes changes) {
                                 .flatMap(one -> one.unknown().stream())
                                 .map(Path::toString)
                                 .toList()));
+    }
+
+    private static @Nullable DriftAuthorsDto changedBy(List<VisibleDrift> all) {
+        Authors authors = all.stream()
+                .filter(one -> !one.edits().isEmpty())
+                .map(VisibleDrift::authors)
+                .reduce(Authors.NONE, Authors::and);
+        return authors.equals(Authors.NONE)
+                ? null
+                : new DriftAuthorsDto(
+                        authors.claim(),
+                        Dtos.each(
+                                authors.named(),
+                                one -> new DriftAuthorDto(one.user()).withSource(Dtos.nullIfEmpty(one.source()))),
+                        authors.hasOthers());
     }
 
     private static BackendDriftDto dto(VisibleDrift one) {

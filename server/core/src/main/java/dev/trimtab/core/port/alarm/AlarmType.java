@@ -19,6 +19,10 @@ public record AlarmType(String name, String advice) {
     /** As {@link #BACKEND_UNREACHABLE}. */
     public static final AlarmType BACKEND_REFUSED = new AlarmType(
             "backend-refused", "Correct what the alarm names: the change, the login, or the target's adapter-access.");
+
+    public static final AlarmType BACKEND_DRIFTED = new AlarmType(
+            "backend-drifted",
+            "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
     /** Of the instances of a workflow; the qualifier is the instance's id. */
     public static final AlarmType WORKFLOW_FAILED =
             new AlarmType("workflow-failed", "Retry or skip the step, or cancel the instance.");

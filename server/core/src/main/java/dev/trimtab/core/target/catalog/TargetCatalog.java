@@ -161,7 +161,10 @@ public final class TargetCatalog {
                 seconds(leaves, "/drift-interval"),
                 !"false".equals(optional(leaves, "/read-back")),
                 patterns(leaves, "/strict-path"),
-                patterns(leaves, "/hashed-path"));
+                patterns(leaves, "/hashed-path"),
+                Drift.Events.valueOf(Objects.requireNonNullElse(optional(leaves, "/drift-events"), "report")
+                        .replace('-', '_')
+                        .toUpperCase(Locale.ROOT)));
         boolean deletes = leaf(leaves, "/on-removal").equals("delete");
         if (adapter != null) {
             return ConnectionSettings.of(

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf;
 
+import dev.trimtab.southbound.backend.ChangeListener;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.core.port.action.ActionCall;
@@ -284,6 +285,12 @@ final class NetconfBackend implements Backend {
         var next = new StatePoller(connection, live, codec.get(), follower);
         poller = next;
         Thread.ofVirtual().name("trimtab-netconf-state").start(() -> next.run(settings.stateInterval()));
+    }
+
+    @Override
+    public boolean watchChanges(ChangeListener listener) {
+        connection.watchChanges(listener);
+        return true;
     }
 
     @Override

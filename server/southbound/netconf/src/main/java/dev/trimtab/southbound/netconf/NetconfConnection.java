@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf;
 
+import dev.trimtab.southbound.backend.ChangeListener;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
@@ -40,6 +41,8 @@ final class NetconfConnection implements AutoCloseable {
     private volatile @Nullable NetconfSession reader;
     private volatile String problem = "";
     private volatile boolean isClosed;
+    private @Nullable ChangeListener listener;
+    private @Nullable ChangeNotifications notifications;
     private long sessions;
     private int failures;
 
@@ -90,12 +93,31 @@ final class NetconfConnection implements AutoCloseable {
         NetconfSession session = reader;
         if (session == null || !session.isOpen()) {
             session = dialer.open();
+            if (notifications != null) {
+                notifications.prepareReader(session);
+                session = session.isOpen() ? session : dialer.open();
+            }
             reader = session;
             if (!present.session().isOpen()) {
                 session.close();
             }
         }
         return session;
+    }
+
+    /** See {@link Backend#watchChanges}. */
+    synchronized void watchChanges(ChangeListener next) {
+        listener = next;
+        live().ifPresent(this::begin);
+    }
+
+    /** The notifications are ready before anybody can read in a new session. */
+    private synchronized void begin(Live next) {
+        live = next;
+        notifications = listener == null ? null : new ChangeNotifications(this, next, settings, listener);
+        if (notifications != null) {
+            Thread.ofVirtual().name("trimtab-netconf-changes").start(notifications::run);
+        }
     }
 
     private void run() {
@@ -119,11 +141,11 @@ final class NetconfConnection implements AutoCloseable {
     /** Returns when the session has ended; true if the device has refused the login. */
     private boolean connect() throws InterruptedException {
         try (NetconfSession session = dialer.open()) {
-            live = new Live(
+            begin(new Live(
                     ++sessions,
                     session,
                     new Datastores(session, settings, leadership, lost.follow(session)),
-                    modules(session));
+                    modules(session)));
             problem = "";
             failures = Math.min(failures, 2);
             onSession.run();

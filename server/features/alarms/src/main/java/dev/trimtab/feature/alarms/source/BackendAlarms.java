@@ -35,9 +35,6 @@ import java.util.stream.Stream;
 
 /** Backends and the systems behind them, as {@code /system/targets/target/state} shows them. */
 public final class BackendAlarms implements AlarmSource {
-    private static final AlarmType DRIFTED = new AlarmType(
-            "backend-drifted",
-            "Look at the differences. Adopt what the backend has, or correct it if the target is managed.");
     /** This alarm's qualifier is the name of a backend or of a system. */
     public static final AlarmType EXCHANGED = new AlarmType(
             "backend-exchanged",
@@ -117,7 +114,7 @@ public final class BackendAlarms implements AlarmSource {
                 AlarmType.PROXY_DOWN,
                 AlarmType.BACKEND_REFUSED,
                 EXCHANGED,
-                DRIFTED,
+                AlarmType.BACKEND_DRIFTED,
                 NOT_VERIFIED,
                 NOT_SAVED,
                 BEHIND,
@@ -258,7 +255,7 @@ public final class BackendAlarms implements AlarmSource {
                                 : isConnected && ofSystems.contains("waiting") ? SYSTEM_NAMED : Duration.ZERO;
                         raiseUnreachable(unreachable(isConnected, error).after(delay));
                     }
-                    add(unknown.lasting, name, EXCHANGED, DRIFTED, NOT_VERIFIED);
+                    add(unknown.lasting, name, EXCHANGED, AlarmType.BACKEND_DRIFTED, NOT_VERIFIED);
                     if (!isConnected
                             && name.equals(BackendId.DEFAULT)
                             && !state.at("name").exists()) { // the alarms of its systems are from before
@@ -272,12 +269,7 @@ public final class BackendAlarms implements AlarmSource {
                         findings.raise(finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, refusal(error), error));
                     }
                 }
-                case "drifted" ->
-                    findings.raise(finding(
-                            DRIFTED,
-                            Severity.MINOR,
-                            "differs from the configuration",
-                            differences(state.at("drift").number("differences"))));
+                case "drifted" -> drifted(state.at("drift"));
                 case "not-verified" -> {
                     if (!isSettled(state)) {
                         if (state.text("cause").equals(Cause.NO_ANSWER.word())) {
@@ -287,14 +279,14 @@ public final class BackendAlarms implements AlarmSource {
                                     finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error)
                                             .after(DOUBT));
                         }
-                        add(unknown.passing, name, DRIFTED);
+                        add(unknown.passing, name, AlarmType.BACKEND_DRIFTED);
                     }
                 }
                 case "held" -> {
                     if (state.text("cause").equals(Cause.ANOTHER.word())) {
                         findings.raise(finding(EXCHANGED, Severity.CRITICAL, "gets no changes", error));
                     } else if (!ofSystems.contains(Cause.ANOTHER.word())) {
-                        findings.raise(finding(DRIFTED, Severity.MAJOR, "gets no changes", error));
+                        findings.raise(finding(AlarmType.BACKEND_DRIFTED, Severity.MAJOR, "gets no changes", error));
                     }
                 }
                 case "in-sync" -> {}
@@ -305,6 +297,20 @@ public final class BackendAlarms implements AlarmSource {
                     }
                 }
             }
+        }
+
+        /** Drift that the policy ends at its next check is no fault. */
+        private void drifted(DataNode drift) {
+            if (drift.at("awaits-policy").exists()) {
+                add(unknown.passing, name, AlarmType.BACKEND_DRIFTED);
+                return;
+            }
+            String authors = drift.text("authors");
+            findings.raise(finding(
+                    AlarmType.BACKEND_DRIFTED,
+                    Severity.MINOR,
+                    "differs from the configuration",
+                    differences(drift.number("differences")) + (authors.isEmpty() ? "" : "; " + authors)));
         }
 
         /** The address of a system, in its name or its error, says which proxy it is behind. */
@@ -357,7 +363,7 @@ public final class BackendAlarms implements AlarmSource {
                     name,
                     AlarmType.BACKEND_REFUSED,
                     EXCHANGED,
-                    DRIFTED,
+                    AlarmType.BACKEND_DRIFTED,
                     NOT_VERIFIED);
             if (isConnected) {
                 String applied = state.text("applied-revision");

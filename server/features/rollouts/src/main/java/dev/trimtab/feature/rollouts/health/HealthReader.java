@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts.health;
 
+import dev.trimtab.core.port.alarm.AlarmType;
 import com.google.common.base.Ascii;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
@@ -152,7 +153,7 @@ public final class HealthReader {
     private void add(Faults.Found found) {
         for (Faults.Fault fault : found.faults()) {
             if (suspended.containsEntry(fault.target().value(), fault.path())
-                    || (fault.rule() == null && sources.ownAlarms.contains(fault.name()))) {
+                    || (fault.rule() == null && (sources.ownAlarms.contains(fault.name()) || isDriftOfDevice(fault)))) {
                 continue;
             }
             Path rule = fault.rule();
@@ -172,6 +173,13 @@ public final class HealthReader {
         Map<String, Item> list =
                 found.isComplete() ? Map.of("/system/alarms/alarm-list", new Item("fresh", Tone.GOOD)) : Map.of();
         checks(TargetId.SYSTEM.value()).put("alarms", new Check(Kind.ALARM_LIST, "Alarm list", "", "", list));
+    }
+
+    /** Only drift at the places of the change is a loss, and {@link #lostChanges} finds that. */
+    private boolean isDriftOfDevice(Faults.Fault alarm) {
+        return alarm.name().equals(AlarmType.BACKEND_DRIFTED.name())
+                && sources.backends.of(alarm.target()).stream()
+                        .allMatch(one -> one.isDevice() && !one.hold().isOn());
     }
 
     /** Logs in anew to the devices of some targets, and probes the right to write. Blocks. */

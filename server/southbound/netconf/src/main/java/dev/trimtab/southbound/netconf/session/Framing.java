@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Splits a stream into messages: by an end mark, or in chunks. Source: RFC 6242, section 4. Not thread-safe. */
+/** Splits a stream into messages: by an end mark, or in chunks. Source: RFC 6242, section 4. One thread may send while another receives. */
 final class Framing {
     private static final String END = "]]>]]>";
     private static final int SIZE_DIGITS_MAX = 10;
@@ -16,8 +16,7 @@ final class Framing {
     private final BufferedInputStream in;
     private final OutputStream out;
     private final long bytesMax;
-    private boolean isChunked;
-    private long count;
+    private volatile boolean isChunked;
 
     Framing(InputStream in, OutputStream out, long bytesMax) {
         this.in = new BufferedInputStream(in, 2048);
@@ -39,17 +38,20 @@ final class Framing {
         out.flush();
     }
 
-    /** The messages from here on share the limit of bytes, as the pages of one reply do. */
-    void resetCount() {
-        count = 0;
-    }
-
     /** The next message, without white space and NULs before it. */
     byte[] next() throws IOException {
         return new Incoming().readAll();
     }
 
+    /** The pages of one reply share the limit. */
+    void requireWithinLimit(long bytes) throws IOException {
+        if (bytes > bytesMax) {
+            throw new IOException("the reply is too large: more than " + bytesMax + " bytes");
+        }
+    }
+
     private final class Incoming {
+        private long count;
         private long leftOfChunk;
         private boolean hasBegun;
 
@@ -111,9 +113,7 @@ final class Framing {
             if (next < 0) {
                 throw new IOException(hasBegun ? "the reply is cut off" : "the device has closed the connection");
             }
-            if (++count > bytesMax) {
-                throw new IOException("the reply is too large: more than " + bytesMax + " bytes");
-            }
+            requireWithinLimit(++count);
             return next;
         }
     }

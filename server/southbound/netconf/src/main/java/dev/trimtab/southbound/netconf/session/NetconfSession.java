@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.netconf.session;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import dev.trimtab.southbound.netconf.xml.MalformedXmlException;
 import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
@@ -29,6 +31,7 @@ public final class NetconfSession implements AutoCloseable {
 
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
     private static final int PAGES_MAX = 10_000;
+    private static final String NOTIFICATIONS = "urn:ietf:params:xml:ns:netconf:notification:1.0";
 
     private final Transport transport;
     private final Framing framing;
@@ -37,6 +40,10 @@ public final class NetconfSession implements AutoCloseable {
     private final Hello hello;
     private final boolean isBase11;
     private long messages;
+    private long replyLength;
+    /** Null without a subscription. */
+    private @Nullable Inbox inbox;
+
     private volatile Profile profile = Profile.GENERIC;
     private volatile boolean takesOneTopNode;
     private volatile boolean isClosed;
@@ -100,7 +107,7 @@ public final class NetconfSession implements AutoCloseable {
     public XmlElement call(String operation) throws IOException, RpcException {
         turn.lock();
         try {
-            framing.resetCount();
+            replyLength = 0;
             List<XmlElement> pages = new ArrayList<>();
             long elements = 0;
             for (Optional<String> next = Optional.of(operation); next.isPresent(); ) {
@@ -219,11 +226,48 @@ public final class NetconfSession implements AutoCloseable {
                 throw new IOException(problem());
             }
             framing.send(xml);
-            return XmlDecoder.decode(framing.next());
+            String reply = nextReply();
+            replyLength += reply.length();
+            framing.requireWithinLimit(replyLength);
+            return reply;
         } catch (IOException | IllegalStateException e) {
             throw fail(String.valueOf(e.getMessage()));
         } finally {
             answered.complete(true);
+        }
+    }
+
+    private String nextReply() throws IOException {
+        return inbox == null ? XmlDecoder.decode(framing.next()) : inbox.nextReply();
+    }
+
+    /**
+     * Subscribes to the device's notifications, which a thread of their own then receives. Source: RFC 5277.
+     *
+     * @param filter an element; empty for none
+     * @param listener gets an empty value for a notification that cannot be parsed
+     */
+    public void subscribe(String filter, Consumer<Optional<XmlElement>> listener) throws IOException, RpcException {
+        turn.lock();
+        try {
+            if (inbox == null) {
+                var receiver = new Inbox();
+                inbox = receiver;
+                Thread.ofVirtual()
+                        .name("trimtab-netconf-notifications")
+                        .start(() -> receiver.receive(framing, text -> listener.accept(parsed(text)), this::end));
+            }
+            run(XmlText.element("create-subscription", XmlText.attribute("xmlns", NOTIFICATIONS), filter));
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private static Optional<XmlElement> parsed(String notification) {
+        try {
+            return Optional.of(XmlReader.read(notification, ELEMENTS_MAX).root());
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 
@@ -259,6 +303,15 @@ public final class NetconfSession implements AutoCloseable {
         }
     }
 
+    public void awaitEnd() {
+        transport.closed().join();
+    }
+
+    /** Closes this session when another one ends. */
+    public void closeWith(NetconfSession other) {
+        var _ = other.transport.closed().applyToEither(transport.closed(), ended -> ended).thenRun(this::close);
+    }
+
     /**
      * Sends {@code close-session}, unless an operation is under way, and drops the connection. Does not block. The device then releases the
      * session's locks, and undoes its unconfirmed commit.
@@ -275,9 +328,8 @@ public final class NetconfSession implements AutoCloseable {
     private void sendClose() {
         if (turn.tryLock()) {
             try {
-                framing.resetCount();
                 framing.send(envelope("<close-session/>"));
-                framing.next();
+                nextReply();
             } catch (IOException | IllegalStateException _) {
                 // The connection is dropped in any case.
             } finally {
