@@ -91,7 +91,7 @@ describe('a device that runs already', () => {
     await form.getByRole('heading', { name: 'Other settings' }).waitFor();
     const order = await form.locator('h2, tt-field-row').evaluateAll(all => all.map(one => one.dataset.key?.split('/').at(-1) ?? one.textContent));
     assert.deepEqual(order.slice(order.indexOf('What Trimtab may do'), order.indexOf('Other settings')), [
-      'What Trimtab may do', 'observe-only', 'drift', 'drift-interval', 'on-removal', 'How much of it is ours', 'exclusive', 'strict-path',
+      'What Trimtab may do', 'observe-only', 'drift', 'drift-interval', 'drift-events', 'on-removal', 'How much of it is ours', 'exclusive', 'strict-path',
     ]);
     await look(portal, page, 'the settings of a backend');
   });

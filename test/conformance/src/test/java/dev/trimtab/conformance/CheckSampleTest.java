@@ -101,7 +101,7 @@ class CheckSampleTest {
         configure(sample.shape().device());
         send("POST", "/api/v1/targets", """
                 {"name": "box", "model": "shapes", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d,
-                 "protocol": "netconf", "credentials": "lab", "drift": "%s", "drift-interval": 86400}}""".formatted(port, sample.setting()));
+                 "protocol": "netconf", "credentials": "lab", "drift": "%s", "drift-interval": 86400, "drift-events": "off"}}""".formatted(port, sample.setting()));
         eventually(
                 sample,
                 () -> assertThat(send("GET", TARGET, "").at("/state/sync").asText())
