@@ -114,7 +114,10 @@ public final class Replay {
         List<Overwrites> all = Stream.concat(unsaved.values().stream(), named.values().stream())
                 .toList();
         this.merged = new MergedLists(state, intended, changes);
-        List<Path> places = Stream.concat(all.stream().flatMap(one -> one.places().stream()), merged.places())
+        List<Path> places = Streams.concat(
+                        all.stream().flatMap(one -> one.places().stream()),
+                        merged.places(),
+                        changes.stream().flatMap(this::entriesTakenAway))
                 .toList();
         this.present = places.isEmpty()
                 ? Optional.empty()
@@ -136,6 +139,19 @@ public final class Replay {
                         .toList());
         var returning = new ReturningNodes(state, reads, intended);
         restores.values().removeIf(node -> returning.givesWay(node, afterwards, from));
+    }
+
+    /** The entries that an undo deletes as a whole, since the device had lacked them. Somebody may have edited any of their nodes. */
+    private Stream<Path> entriesTakenAway(LoggedChange change) {
+        Revision undone = change.lineage().undone();
+        return undone.equals(Revision.NONE)
+                ? Stream.empty()
+                : saved(undone).stream()
+                        .flatMap(List::stream)
+                        .filter(node -> node.kind() == Kind.ABSENT)
+                        .map(Node::path)
+                        .filter(path -> Nodes.at(intended, path).stream()
+                                .anyMatch(node -> Nodes.isEntity(node.instance())));
     }
 
     /** An import sends nothing. Under the policy adopt, its undo sends the restored values; otherwise the drift would be adopted again. */
@@ -609,13 +625,9 @@ public final class Replay {
         List<Node> surplus = savings.values().stream()
                 .flatMap(saving -> saving.nodes().stream().flatMap(List::stream))
                 .filter(shown -> shown.kind() == Kind.VALUE
-                        && from.stream()
-                                .allMatch(one -> Nodes.at(one, shown.path()).isEmpty())
-                        && wanted.stream()
-                                .anyMatch(back -> back.kind() == Kind.ABSENT
-                                        && back.path().equals(shown.path())))
+                        && wanted.stream().anyMatch(back -> back.path().equals(shown.path()) && isAtStart(back)))
                 .toList();
-        // The route has to start at a value of others, so that an undo which restores its absence deletes it.
+        // The route has to start at a value of others, or an undo would write nothing where it restores what the start has.
         result = result.between(
                 surplus, List.of(), List.of(), surplus.stream().map(Node::path).toList());
         if (!lost.isEmpty() && !result.route().isWhole()) {
@@ -625,6 +637,12 @@ public final class Replay {
                     lost.stream().map(entry -> new Node(entry, Kind.ABSENT)).toList());
         }
         return isCorrection ? result : merged.in(result, new GoneEntries(state, reads));
+    }
+
+    private boolean isAtStart(Node restored) {
+        Optional<String> json = Optional.of(restored.text()).filter(_ -> restored.kind() == Kind.VALUE);
+        return (json.isPresent() || restored.kind() == Kind.ABSENT)
+                && from.stream().allMatch(one -> Nodes.json(one, restored.path()).equals(json));
     }
 
     /** A difference leaves the device's order alone where it agrees with the start of the route. A whole configuration has no such start. */

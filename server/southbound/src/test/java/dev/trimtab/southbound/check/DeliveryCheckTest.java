@@ -116,6 +116,7 @@ class DeliveryCheckTest {
             PRESENCE        | CORRECT | false | import, refusal, change ntp/server=u, failed_read, change -ntp/peer
             PRESENCE        | CORRECT | false | import, colleague -ntp, change ntp/server=u, colleague ntp/peer=c, undo 2
             LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], failed_read, value search[.=c], restart
+            MANDATORY       | CORRECT | false | change link[a]/kind=u, colleague -link[a], change link[a]/text=u, colleague link[a]/kind=c, undo 2
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))
@@ -142,6 +143,15 @@ class DeliveryCheckTest {
     void editInARuleWaitsUntilTheDeviceCanBeRead() {
         assertThat(story(Shape.ORDERED_LIST, "import, failed_read, change rule[a]/action=drop, timer"))
                 .containsSubsequence("status=refused", "only a part of /box/rule[name=a]", "status=applied")
+                .endsWith("\n");
+    }
+
+    @Test
+    void undoOfAnUndoTakesAColleaguesValueAwayAgain() {
+        var explorer =
+                new Explorer(Shape.DEFAULT, new Setting(ConnectionSettings.Drift.Policy.CORRECT, false).overGnmi());
+
+        assertThat(explorer.story("import, colleague port[a]/mtu=1400, change -port[a]/mtu, undo 2, undo 3"))
                 .endsWith("\n");
     }
 
