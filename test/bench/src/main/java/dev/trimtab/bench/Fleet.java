@@ -80,7 +80,7 @@ final class Fleet implements AutoCloseable {
                 process.port(), hasTelemetry, proxies.isEmpty() ? "" : ",\"proxy\":\"p" + i % proxies.size() + '"'));
     }
 
-    private void setOfAll(Client server, IntFunction<String> members) {
+    void setOfAll(Client server, IntFunction<String> members) {
         server.set(
                 "system",
                 "/system/targets",
@@ -89,9 +89,23 @@ final class Fleet implements AutoCloseable {
                         .collect(Collectors.joining(",", "{\"target\":[", "]}")));
     }
 
+    /** Whether new subscriptions get the configuration on change, in place of sampled counters. */
+    void streamConfiguration(boolean streams) {
+        var _ = ask(streams ? FleetDevices.CONFIGURATION : FleetDevices.SAMPLES);
+    }
+
+    /** A colleague changes a leaf of one device. */
+    void edit(String device) {
+        var _ = ask(device);
+    }
+
     Counts counts() {
+        return ask("");
+    }
+
+    private Counts ask(String line) {
         try {
-            process.process().getOutputStream().write('\n');
+            process.process().getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.process().getOutputStream().flush();
             long[] counts = Stream.of(process.process()
                             .inputReader(StandardCharsets.UTF_8)

@@ -92,6 +92,10 @@ final class FleetBench {
             if (size < DEVICES && isAsked.test(prefix(size) + "telemetry.")) {
                 telemetry(fleet, place.resolve("telemetry")).forEach(show);
             }
+            if (size < DEVICES && isAsked.test(prefix(size) + "events.")) {
+                EventsBench.rows(prefix(size) + "events.", fleet, place.resolve("events"))
+                        .forEach(show);
+            }
             if (size < DEVICES && isAsked.test(prefix(size) + "proxies.")) {
                 ProxyBench.rows(prefix(size) + "proxies.", fleet, place.resolve("proxies"))
                         .forEach(show);

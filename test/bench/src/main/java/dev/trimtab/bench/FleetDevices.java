@@ -1,5 +1,6 @@
 package dev.trimtab.bench;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Any number of gNMI devices with the list of the model {@code flat}, behind one port with TLS. The target in the prefix says which is meant. */
 public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
+    static final String CONFIGURATION = "configuration";
+    static final String SAMPLES = "samples";
     static final int COUNTERS = 100;
     static final int SAMPLE_SECONDS = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -57,9 +60,12 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
 
+    private final Map<String, StreamObserver<SubscribeResponse>> subscribers = new ConcurrentHashMap<>();
+    private volatile boolean streamsConfiguration;
+
     private FleetDevices() {}
 
-    /** Takes the files of a certificate and its key. Answers each line of its input with the open connections, the Sets with values, and the Gets. */
+    /** Takes the files of a certificate and its key. A line of its input says what is streamed, or names a device to edit, or is empty. Each is answered with the open connections, the Sets with values, and the Gets. */
     public static void main(String[] args) throws IOException {
         var fleet = new FleetDevices();
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -72,7 +78,12 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                 .start();
         System.out.println("echo at " + server.getPort());
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        while (input.readLine() != null) {
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            switch (line) {
+                case "" -> {}
+                case CONFIGURATION, SAMPLES -> fleet.streamsConfiguration = line.equals(CONFIGURATION);
+                default -> fleet.edit(line);
+            }
             System.out.println(fleet.connections + " " + fleet.writes + " " + fleet.reads);
         }
         server.shutdownNow();
@@ -111,6 +122,11 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
                         .forEach(entry -> entries.put(
                                 entry.path("a").asInt(), entry.path("b").asText()));
             }
+        }
+        StreamObserver<SubscribeResponse> subscriber =
+                subscribers.get(request.getPrefix().getTarget());
+        if (subscriber != null && request.getUpdateCount() > 0) {
+            subscriber.onNext(leaves(entries));
         }
         writes.addAndGet(Math.min(1, request.getUpdateCount()));
         answer.onNext(SetResponse.getDefaultInstance());
@@ -152,6 +168,9 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
     /** Reports new values of all counters at each sample, whatever was asked for. */
     @Override
     public StreamObserver<SubscribeRequest> subscribe(StreamObserver<SubscribeResponse> answer) {
+        if (streamsConfiguration) {
+            return onChange(answer);
+        }
         var samples = new AtomicLong();
         Future<?> sampling = sampler.scheduleAtFixedRate(
                 () -> {
@@ -177,6 +196,44 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
             @Override
             public void onCompleted() {}
         };
+    }
+
+    private StreamObserver<SubscribeRequest> onChange(StreamObserver<SubscribeResponse> answer) {
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(SubscribeRequest request) {
+                String device = request.getSubscribe().getPrefix().getTarget();
+                answer.onNext(leaves(entries(device)));
+                answer.onNext(
+                        SubscribeResponse.newBuilder().setSyncResponse(true).build());
+                subscribers.put(device, answer);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                subscribers.values().remove(answer);
+            }
+
+            @Override
+            public void onCompleted() {}
+        };
+    }
+
+    private void edit(String device) {
+        Map<Integer, String> edited = Map.of(0, "of a colleague");
+        entries(device).putAll(edited);
+        Objects.requireNonNull(subscribers.get(device)).onNext(leaves(edited));
+    }
+
+    private static SubscribeResponse leaves(Map<Integer, String> entries) {
+        var response = SubscribeResponse.newBuilder();
+        entries.forEach((key, value) -> {
+            Update.Builder update = response.getUpdateBuilder().addUpdateBuilder();
+            update.getPathBuilder().addElemBuilder().setName("y").putKey("a", key.toString());
+            update.getPathBuilder().addElemBuilder().setName("b");
+            update.getValBuilder().setStringVal(value);
+        });
+        return response.build();
     }
 
     private static SubscribeResponse sample(long value) {
