@@ -51,7 +51,7 @@ public final class UserOrder {
                 .equals(now);
     }
 
-    private static List<Path> entries(TargetSnapshot snapshot, Path list) {
+    public static List<Path> entries(TargetSnapshot snapshot, Path list) {
         return Nodes.at(snapshot, list).stream()
                 .map(match -> match.instance().path())
                 .toList();

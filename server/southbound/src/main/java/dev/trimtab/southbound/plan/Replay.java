@@ -10,7 +10,6 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -307,7 +306,8 @@ public final class Replay {
                             ofServices(change, earlier),
                             true));
         } else {
-            savings.put(change.revision(), retried(change, overwrites.get()));
+            List<Node> edited = editedSinceFirstTry(change);
+            savings.put(change.revision(), new Retry(change, this::saved).saving(edited, overwrites.get()));
         }
         if (change.change().isOnlyRendered() && isBatch) {
             ChangedNodes.of(change, change.edits(), intended, _ -> false).values().stream()
@@ -330,7 +330,7 @@ public final class Replay {
                             node.text(),
                             node.cause())
                     : node);
-            present.ifPresent(tree -> saveRestored(change, Nodes.with(intended, tree.tree())));
+            present.ifPresent(tree -> saveRestored(change, new RestoreOverwrites(tree, from, intended, state, reads)));
         }
         if (!merged.paths().isEmpty()) {
             merge(change, isFirstTry, overwrites.get());
@@ -365,58 +365,21 @@ public final class Replay {
         }
     }
 
-    /** What somebody has edited since the first try takes the place of what that had saved. */
-    private Saving retried(LoggedChange change, Overwrites overwrites) {
-        Predicate<Path> isRendered = change.change().rendered();
-        Predicate<Path> isRestored = path -> change.lineage().isUndo()
-                && saved(change.lineage().undone()).stream()
-                        .flatMap(List::stream)
-                        .anyMatch(
-                                node -> node.kind() == Kind.VALUE && node.path().equals(path));
-        List<Node> edited = present.stream()
+    private List<Node> editedSinceFirstTry(LoggedChange change) {
+        var retry = new Retry(change, this::saved);
+        return present.stream()
                 .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                        .flatMap(all -> all.editedSince(tree, from, isRendered, isRestored)))
+                        .flatMap(all -> all.editedSince(tree, from, change.change().rendered(), retry::restores)))
                 .filter(node -> !change.lineage().merged().contains(node.path()))
                 .toList();
-        List<Node> newer = edited.stream()
-                .filter(node -> !isRendered.test(node.cause())
-                        && overwrites.storable(node).kind() != Kind.UNKNOWN
-                        && !mayBeRestored(node, change))
-                .toList();
-        Optional<List<Node>> nodes = saved(change.revision())
-                .map(first -> Stream.concat(
-                                first.stream().filter(node -> newer.stream().noneMatch(other -> replaces(other, node))),
-                                newer.stream())
-                        .toList());
-        return new Saving(change, nodes, edited, nodes.isPresent() && !newer.isEmpty());
     }
 
-    /** Whether the device may have a node like this from the first try of an undo. */
-    private boolean mayBeRestored(Node node, LoggedChange change) {
-        Revision undone = change.lineage().undone();
-        return change.lineage().isUndo()
-                && (undone.equals(Revision.NONE)
-                        || saved(undone).stream()
-                                .flatMap(List::stream)
-                                .anyMatch(back -> back.path().equals(node.path())
-                                        && back.text().equals(node.text())));
-    }
-
-    private static boolean replaces(Node newer, Node saved) {
-        return newer.path().equals(saved.path())
-                || (newer.kind() == Kind.VALUE
-                        && saved.kind() == Kind.VALUE
-                        && newer.cause().equals(saved.cause()))
-                || (newer.kind() == Kind.ABSENT && Nodes.isWithin(saved.path(), newer.path()));
-    }
-
-    /** An undo overwrites the order of a list that gets its earlier one, and the absence of a displaced node that it brings back. */
-    private void saveRestored(LoggedChange undo, TargetSnapshot shown) {
+    private void saveRestored(LoggedChange undo, RestoreOverwrites overwrites) {
         Saving saving = requireNonNull(savings.get(undo.revision()));
         List<Node> saved = saving.nodes().orElse(List.of());
         List<Node> more = restores.values().stream()
                 .filter(node -> saved.stream().noneMatch(other -> other.path().equals(node.path())))
-                .flatMap(node -> Stream.concat(overwrittenBy(node, shown).stream(), driftIn(node)))
+                .flatMap(node -> overwrites.of(node))
                 .filter(node -> saved.stream().noneMatch(other -> other.path().equals(node.path())))
                 .toList();
         if (saving.isNew() && saving.nodes().isPresent() && !more.isEmpty()) {
@@ -429,38 +392,6 @@ public final class Replay {
                             saving.named(),
                             true));
         }
-    }
-
-    /** The values that somebody has edited in a configured entry which an undo takes away again. */
-    private Stream<Node> driftIn(Node restored) {
-        if (restored.kind() != Kind.ABSENT
-                || Nodes.at(intended, restored.path()).stream().noneMatch(node -> Nodes.isEntity(node.instance()))) {
-            return Stream.empty();
-        }
-        var all = new Overwrites(
-                new ChangedNodes(intended, Nodes.empty(intended), List.of(restored.path()), _ -> false),
-                intended,
-                state,
-                reads);
-        return present.stream()
-                .flatMap(tree -> all.in(tree, from, false).values().stream())
-                .filter(node -> node.kind() == Kind.VALUE)
-                .map(node -> all.storable(new Node(node.path(), Kind.VALUE, node.text(), restored.cause())));
-    }
-
-    private Optional<Node> overwrittenBy(Node restored, TargetSnapshot shown) {
-        Path path = restored.path();
-        List<Match> present = Nodes.at(shown, path);
-        if (restored.kind() == Kind.ORDER) {
-            return Optional.of(ChangedNodes.order(shown, path, restored.cause()))
-                    .filter(_ ->
-                            UserOrder.isOther(present, restored.text().lines().toList()));
-        }
-        boolean isOtherCase = restored.kind() == Kind.VALUE
-                && Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), restored.cause())).stream()
-                        .anyMatch(other -> other.path().contains(path));
-        return Optional.of(new Node(path, Kind.ABSENT, "", restored.cause()))
-                .filter(_ -> isOtherCase && present.isEmpty());
     }
 
     /** A saved secret returns only to a device that shows ours as it was sent. Otherwise it may be a hash. */

@@ -137,11 +137,13 @@ abstract class OnTargets implements Subject {
                 .allMatch(one -> one.drift()
                         .filter(drift -> drift.checked().isAfter(since))
                         .isPresent());
-        var _ = ask(
-                members(names)
-                        .filter(member -> !member.isAbsent() && !isFresh.test(target(member)))
-                        .toList(),
-                target -> poll.backends().drift(target).isEmpty());
+        compare(members(names)
+                .filter(member -> !member.isAbsent() && !isFresh.test(target(member)))
+                .toList());
+    }
+
+    private void compare(List<Member> some) {
+        var _ = ask(some, target -> poll.backends().drift(target).isEmpty());
         members = Suppliers.memoize(this::read);
     }
 
@@ -151,8 +153,7 @@ abstract class OnTargets implements Subject {
                 .filter(member -> member.isUnread() && poll.verifications().mayReadAgain(target(member)))
                 .toList();
         if (!due.isEmpty()) {
-            var _ = ask(due, target -> poll.backends().drift(target).isEmpty());
-            members = Suppliers.memoize(this::read);
+            compare(due);
         }
     }
 
