@@ -92,6 +92,15 @@ final class ModelsAddCommand implements Callable<Integer> {
     private Set<String> preferred = Set.of();
 
     @Option(
+            names = "--features",
+            paramLabel = "MODULE:FEATURE,...",
+            description = {
+                "enables only these features of a module; 'MODULE:' enables none,",
+                "and '*:' none in all other modules; default: all, or those of the device"
+            })
+    private List<String> features = List.of();
+
+    @Option(
             names = "--quirk",
             split = ",",
             paramLabel = "QUIRK",
@@ -181,7 +190,7 @@ final class ModelsAddCommand implements Callable<Integer> {
     }
 
     private Answer add(ApiClient api, ObjectNode sources, boolean isLenient) {
-        ObjectNode body = sources.put("title", title);
+        ObjectNode body = new FeatureChoice(features).addTo(sources).put("title", title);
         if (!preferred.isEmpty()) {
             preferred.forEach(body.putArray("preferred-module")::add);
         }

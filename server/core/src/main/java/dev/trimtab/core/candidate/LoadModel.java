@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Loads a model, which takes up to seconds. */
 public record LoadModel(ModelDescription description, LoadChecks checks) implements Question<ServedModel> {
+    private static final Logger log = LoggerFactory.getLogger(LoadModel.class);
 
     /**
      * Loads the model while the caller waits.
@@ -44,6 +47,14 @@ public record LoadModel(ModelDescription description, LoadChecks checks) impleme
             throw refused(e.faults().size() == 1 ? List.of(String.valueOf(e.getMessage())) : reasons(e.faults()));
         } catch (StackOverflowError e) {
             throw refused(List.of("model " + description.id() + " is nested too deeply"));
+        } catch (FailureException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // yangtools takes some modules, and fails only when their nodes are looked at.
+            log.atWarn().addKeyValue("model", description.id()).setCause(e).log("a model cannot be loaded");
+            throw refused(List.of("model " + description.id()
+                    + " cannot be loaded: it has YANG that the server cannot process, and the server's log has the"
+                    + " details. To find the module, implement fewer of them"));
         }
     }
 

@@ -44,7 +44,17 @@ public record DeviceProfile(
         /** The device marks deactivated nodes with metadata. */
         DEACTIVATES,
         /** The device closes a connection after five seconds without a call. */
-        CLOSES_IDLE_CONNECTIONS
+        CLOSES_IDLE_CONNECTIONS,
+        /** The device takes only scalars of single leaves, and deletes of what it has. It must never get a replace. */
+        SETS_LEAVES,
+        /** The device shows an ordered list in the order that it was given, and evaluates it in the order of its names. */
+        EVALUATES_BY_NAME,
+        /** The device resets a Get in JSON of what it does not have. Its configuration is read from the top nodes. */
+        RESETS_EMPTY_GETS,
+        /** The device answers a Set that fails its commit with the status RESOURCE_EXHAUSTED. */
+        REFUSES_WITH_EXHAUSTED,
+        /** The device has no Subscribe, and does not say so with UNIMPLEMENTED. */
+        LACKS_SUBSCRIBE
     }
 
     /** The elements of a path that are qualified with their module. */
@@ -112,6 +122,19 @@ public record DeviceProfile(
                                 "save",
                                 "never"),
                         Habit.CLOSES_IDLE_CONNECTIONS);
+            case "holo" ->
+                vendor(
+                        Map.of(
+                                "module-names", "rfc7951",
+                                "wrap-values", "true",
+                                "master-arbitration", "false",
+                                "save", "never"),
+                        Habit.SETS_LEAVES,
+                        Habit.EVALUATES_BY_NAME,
+                        Habit.RESETS_EMPTY_GETS,
+                        Habit.ANSWERS_EMPTY,
+                        Habit.REFUSES_WITH_EXHAUSTED,
+                        Habit.LACKS_SUBSCRIBE);
             default -> STANDARD; // the others are for NETCONF
         };
     }

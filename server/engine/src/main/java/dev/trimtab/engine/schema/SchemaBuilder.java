@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
@@ -38,6 +39,7 @@ import org.opendaylight.yangtools.yang.model.api.SchemaContext;
 import org.opendaylight.yangtools.yang.model.api.TypedDataSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.UserOrderedAware;
 import org.opendaylight.yangtools.yang.model.api.meta.EffectiveStatement;
+import org.opendaylight.yangtools.yang.model.api.stmt.SchemaNodeIdentifier;
 import org.opendaylight.yangtools.yang.model.ri.type.BaseTypes;
 import org.opendaylight.yangtools.yang.model.util.SchemaInferenceStack;
 
@@ -48,6 +50,7 @@ final class SchemaBuilder {
     private final SchemaInferenceStack place;
     private final LeafTypes types;
     private final PlainNames plainNames;
+    private final Set<SchemaNodeIdentifier> removedParameters;
     private final boolean inAction;
     private final Omissions omissions;
     private final boolean isLenient;
@@ -66,6 +69,7 @@ final class SchemaBuilder {
         this.modules = modules;
         this.place = SchemaInferenceStack.of(schema);
         this.types = new LeafTypes(parsed, modules);
+        this.removedParameters = parsed.removedParameters();
         this.inAction = false;
     }
 
@@ -76,6 +80,7 @@ final class SchemaBuilder {
         this.modules = outer.modules;
         this.place = outer.place.copy();
         this.types = outer.types;
+        this.removedParameters = outer.removedParameters;
         this.inAction = true;
         this.omissions = outer.omissions;
         this.isLenient = outer.isLenient;
@@ -138,7 +143,11 @@ final class SchemaBuilder {
         var node = new SchemaNode(ActionStatements.facts(action, parameters, modules), parent, pathName);
         place.enterSchemaTree(action.getQName());
         place.enterSchemaTree(parameters.getQName());
-        addChildren(node, parameters);
+        if (removedParameters.contains(place.toSchemaNodeIdentifier())) {
+            node.adopt(SchemaChildren.of(List.of()));
+        } else {
+            addChildren(node, parameters);
+        }
         return node;
     }
 

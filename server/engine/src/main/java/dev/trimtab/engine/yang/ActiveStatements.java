@@ -34,9 +34,13 @@ final class ActiveStatements {
 
     private final Set<Node> mandatoryAllowed;
 
+    /** See {@link ParsedSchema#removedParameters}. */
+    private final Set<Node> removingParameters;
+
     /** @param mandatoryAllowed augments that get a {@code when} that always holds, with which yangtools takes their mandatory nodes */
     ActiveStatements(Sources sources, Set<Node> mandatoryAllowed) {
         this.mandatoryAllowed = mandatoryAllowed;
+        this.removingParameters = TargetRules.removingParameters(sources);
         this.sources = sources;
         this.definitions = new Definitions(sources);
     }
@@ -48,6 +52,7 @@ final class ActiveStatements {
                 root,
                 root.statements().stream()
                         .filter(statement -> implemented || !isInactive(statement))
+                        .filter(statement -> !removingParameters.contains(Node.root(source).child(statement)))
                         .map(statement ->
                                 mandatoryAllowed.contains(Node.root(source).child(statement))
                                         ? plus(statement, "when", "true()")

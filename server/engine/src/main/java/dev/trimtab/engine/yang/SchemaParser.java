@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 import org.opendaylight.yangtools.yang.model.api.source.SourceIdentifier;
 import org.opendaylight.yangtools.yang.model.api.stmt.FeatureSet;
+import org.opendaylight.yangtools.yang.model.api.stmt.SchemaNodeIdentifier;
 import org.opendaylight.yangtools.yang.model.spi.source.YangIRSource;
 import org.opendaylight.yangtools.yang.parser.api.YangParser;
 import org.opendaylight.yangtools.yang.parser.api.YangParserConfiguration;
@@ -56,7 +58,11 @@ public final class SchemaParser {
             } else {
                 deletions.stream().limit(1).map(Fault::toString).forEach(warnings::add);
             }
-            return new ParsedSchema(schema, sources.implemented(), patterns.literals(), List.copyOf(warnings));
+            var targets = new TargetNodes(sources, schema);
+            Set<SchemaNodeIdentifier> removed = TargetRules.removingParameters(sources).stream()
+                    .flatMap(deviation -> targets.target(deviation.source(), deviation.argument()).stream())
+                    .collect(Collectors.toUnmodifiableSet());
+            return new ParsedSchema(schema, sources.implemented(), patterns.literals(), removed, List.copyOf(warnings));
         });
     }
 

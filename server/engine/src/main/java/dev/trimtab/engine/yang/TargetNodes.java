@@ -17,7 +17,7 @@ record TargetNodes(Sources sources, EffectiveModelContext schema) {
         return target(source, Statements.argument(statement)).flatMap(schema::findSchemaTreeNode);
     }
 
-    private Optional<SchemaNodeIdentifier> target(Source source, String path) {
+    Optional<SchemaNodeIdentifier> target(Source source, String path) {
         List<QName> steps = Arrays.stream(path.strip().split("/", -1))
                 .filter(step -> !step.isBlank())
                 .map(step -> qname(source, step.strip()))

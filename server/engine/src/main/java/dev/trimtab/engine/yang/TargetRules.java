@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 
@@ -44,13 +45,13 @@ final class TargetRules {
     TargetRules(Sources sources) {
         this.sources = sources;
         this.tree = new WrittenTree(sources);
-        List<Node> waiting = new ArrayList<>(atTop("augment").toList());
+        List<Node> waiting = new ArrayList<>(atTop(sources, "augment").toList());
         boolean hasGrown = true;
         while (hasGrown) {
             hasGrown = waiting.removeIf(this::augment); // one may add the target of another
         }
         waiting.forEach(this::missing);
-        atTop("deviation").forEach(this::deviation);
+        atTop(sources, "deviation").forEach(this::deviation);
     }
 
     List<Fault> faults() {
@@ -62,7 +63,24 @@ final class TargetRules {
         return mandatoryAllowed;
     }
 
-    private Stream<Node> atTop(String keyword) {
+    /** The deviations that remove the input or the output of an action. */
+    static Set<Node> removingParameters(Sources sources) {
+        List<Node> candidates = atTop(sources, "deviation")
+                .filter(one -> one.argument().strip().matches("(?s).*[/:](in|out)put")
+                        && one.children("deviate").anyMatch(how -> how.argument().equals("not-supported")))
+                .toList();
+        if (candidates.isEmpty()) {
+            return Set.of();
+        }
+        WrittenTree tree = new TargetRules(sources).tree;
+        return candidates.stream()
+                .filter(one -> tree.target(one)
+                        .filter(target -> Set.of("input", "output").contains(target.keyword()))
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Node> atTop(Sources sources, String keyword) {
         return sources.all().stream()
                 .filter(sources::isImplemented)
                 .flatMap(source -> Node.root(source).children(keyword));

@@ -9,6 +9,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
@@ -33,12 +34,17 @@ import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
  * @param foreign what does not; it stays on the backend
  * @param basis the target's revision that it adds to; null if it is the backend's alone
  * @param isExclusive whether a correction deletes what the configuration lacks
+ * @param notUnderstood why nothing of the device's answer fits the model, and what to set; empty if something fits, or it has nothing
  */
 public record DeviceConfiguration(
-        String json, List<Violation> foreign, @Nullable Revision basis, boolean isExclusive) {
+        String json, List<Violation> foreign, @Nullable Revision basis, boolean isExclusive, String notUnderstood) {
 
     public DeviceConfiguration {
         foreign = List.copyOf(foreign);
+    }
+
+    public DeviceConfiguration(String json, List<Violation> foreign, @Nullable Revision basis, boolean isExclusive) {
+        this(json, foreign, basis, isExclusive, "");
     }
 
     public DeviceConfiguration(String json, List<Violation> foreign) {
@@ -53,8 +59,9 @@ public record DeviceConfiguration(
     public static DeviceConfiguration of(TargetSnapshot now, DeviceReads reads, DeliveryState state, boolean isIncluded)
             throws BackendRefusedException, BackendUnavailableException {
         LoadedModel model = now.model();
-        PresentTree present = reads.hashed(state.policy())
-                .withoutMasks(model, PresentTree.of(model, reads.read(Path.ROOT), now.root()));
+        List<Backend.Reading> answer = reads.read(Path.ROOT);
+        PresentTree shown = PresentTree.of(model, answer, now.root());
+        PresentTree present = reads.hashed(state.policy()).withoutMasks(model, shown);
         var filter = new ImportFilter(Nodes.with(now, present.tree()));
         filter.skipUnfit(present.foreign());
         var comparison = new Comparison(now, new PresentTree(filter.rest().intended(), List.of()), _ -> false);
@@ -75,7 +82,10 @@ public record DeviceConfiguration(
                 new String(Difference.json(model.root(), filter.rest().root()), StandardCharsets.UTF_8),
                 filter.skipped(),
                 null,
-                state.policy().isExclusive());
+                state.policy().isExclusive(),
+                reads.isUnderstood(shown)
+                        ? ""
+                        : new UnfitAnswer(model, answer, shown.foreign(), reads.encoding(), reads.areExact()).reason());
     }
 
     /** Returns the device's values as a configuration of the same target. */
@@ -130,7 +140,7 @@ public record DeviceConfiguration(
         return claims.isEmpty()
                 ? this
                 : new DeviceConfiguration(
-                        ImportedOutput.asRendered(json, present, claims), foreign, basis, isExclusive);
+                        ImportedOutput.asRendered(json, present, claims), foreign, basis, isExclusive, notUnderstood);
     }
 
     /** The innermost list entry around a node. */

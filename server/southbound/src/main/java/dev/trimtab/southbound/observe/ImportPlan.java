@@ -79,6 +79,9 @@ public record ImportPlan(
 
     /** Plans the import of some {@link #places}. It is refused if it would delete most of the configuration. */
     public static ImportPlan of(DeviceConfiguration found, TargetSnapshot present, List<Instance> places) {
+        if (!found.notUnderstood().isEmpty()) {
+            throw refusal(found.notUnderstood());
+        }
         ImportPlan plan = places.isEmpty() ? complete(found, present) : partial(found, present, places);
         if (isMost(plan.deleted, present)) {
             throw refusal(

@@ -74,7 +74,9 @@ public final class PeriodicImport {
         TargetSnapshot device = found.snapshot(stored);
         if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
             throw new BackendRefusedException(
-                    "it shows nothing that the model knows; check the login's rights, the profile and the model");
+                    found.notUnderstood().isEmpty()
+                            ? "it shows nothing that the model knows; check the login's rights, the profile and the model"
+                            : found.notUnderstood());
         }
         List<Path> leftOut = found.foreign().stream()
                 .map(Violation::path)

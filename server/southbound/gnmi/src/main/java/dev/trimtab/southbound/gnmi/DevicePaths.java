@@ -12,12 +12,15 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Encoding;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.common.QName;
 
 /**
  * Converts paths to and from one device's notation.
@@ -77,16 +80,57 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
         SchemaNode parent = model.get().map(LoadedModel::root).orElse(null);
         for (int i = 0; i < elements.size() && parent != null; i++) {
             SchemaNode node = parent.child(elements.get(i).name());
-            if (node != null
-                    && (i == 0
-                            || (profile.moduleNames() == ModuleNames.RFC7951
-                                    && !node.module().equals(parent.module())))) {
+            if (node != null) {
+                PathElement element = elements.get(i);
+                boolean isRfc7951 = profile.moduleNames() == ModuleNames.RFC7951;
+                boolean hasModule = i == 0 || (isRfc7951 && !node.module().equals(parent.module()));
                 elements.set(
-                        i, new PathElement(node.qualifiedName(), elements.get(i).keys()));
+                        i,
+                        new PathElement(
+                                hasModule ? node.qualifiedName() : element.name(),
+                                isRfc7951 ? qualifiedKeys(node, element) : element.keys()));
             }
             parent = node;
         }
         return new Path(elements);
+    }
+
+    private Map<String, String> qualifiedKeys(SchemaNode list, PathElement element) {
+        Map<String, String> keys = new HashMap<>(element.keys());
+        keys.replaceAll((name, text) -> {
+            SchemaNode key = name.equals(LeafOperations.VALUE_KEY) ? list : list.child(name);
+            return key != null && key.type().takes(text) && key.type().parse(text) instanceof QName identity
+                    ? text(key, identity)
+                    : text;
+        });
+        return keys;
+    }
+
+    /** The text of a leaf's value, in which an identity has its module. Source: RFC 7951 section 6.8. */
+    String text(SchemaNode leaf, Object value) {
+        return value instanceof QName identity
+                ? model.get()
+                                .flatMap(loaded -> loaded.schema().findModule(identity.getModule()))
+                                .map(module -> module.getName() + ":")
+                                .orElse("")
+                        + identity.getLocalName()
+                : leaf.type().canonical(value);
+    }
+
+    boolean has(DeviceProfile.Habit habit) {
+        return profile.habits().contains(habit);
+    }
+
+    /** The places at which the configuration of some paths is read. */
+    List<Path> readable(List<Path> places) {
+        return has(DeviceProfile.Habit.RESETS_EMPTY_GETS)
+                ? places.stream()
+                        .map(place -> place.isRoot()
+                                ? place
+                                : Path.ROOT.child(place.elements().getFirst().name()))
+                        .distinct()
+                        .toList()
+                : places;
     }
 
     /**

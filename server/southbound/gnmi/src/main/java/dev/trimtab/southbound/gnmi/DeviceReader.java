@@ -2,7 +2,9 @@ package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.core.target.DeviceProfile.GetType;
+import dev.trimtab.core.target.DeviceProfile.Habit;
 import dev.trimtab.model.Path;
+import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetRequest.DataType;
 import dev.trimtab.proto.gnmi.Notification;
@@ -31,6 +33,19 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 return List.of();
             }
+            BackendUnavailableException failure = GnmiBackend.translated(e);
+            if (failure.isReset() && values.paths().has(Habit.RESETS_EMPTY_GETS) && isEmpty(at, type)) {
+                return List.of();
+            }
+            throw failure;
+        }
+    }
+
+    /** A reset proves no absence. In the encoding PROTO such a device answers, with no updates. */
+    private boolean isEmpty(Path at, DataType type) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            return get(List.of(at), type, Encoding.PROTO).stream().allMatch(one -> one.getUpdateCount() == 0);
+        } catch (StatusRuntimeException e) {
             throw GnmiBackend.translated(e);
         }
     }
@@ -46,7 +61,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         }
         List<Notification> answer;
         try {
-            answer = get(places, DataType.CONFIG);
+            answer = get(places, DataType.CONFIG, values.paths().encoding());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED || GnmiBackend.isThrottling(e.getStatus())) {
                 throw GnmiBackend.translated(e);
@@ -68,7 +83,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
             return subscribe(at);
         }
         try {
-            return get(List.of(at), type);
+            return get(List.of(at), type, values.paths().encoding());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
@@ -77,11 +92,11 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         }
     }
 
-    private List<Notification> get(List<Path> places, DataType type) {
+    private List<Notification> get(List<Path> places, DataType type, Encoding encoding) {
         DevicePaths paths = values.paths();
         var request = GetRequest.newBuilder()
                 .setType(paths.profile().getType() == GetType.ALL ? DataType.ALL : type)
-                .setEncoding(paths.encoding());
+                .setEncoding(encoding);
         places.forEach(place -> request.addPath(paths.encode(place)));
         paths.prefix().ifPresent(request::setPrefix);
         return gNMIGrpc.newBlockingStub(connection.channel())

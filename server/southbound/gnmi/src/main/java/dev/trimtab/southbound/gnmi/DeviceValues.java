@@ -111,10 +111,14 @@ record DeviceValues(DevicePaths paths) {
     }
 
     private byte[] withoutModules(Written written) {
-        LoadedModel model = paths.model().get().orElseThrow(DeviceValues::outdated);
+        LoadedModel model = model();
         Instance at = PathResolver.resolve(model, written.path());
         NormalizedNode node = TreeEdits.decode(model, at, new String(written.json(), StandardCharsets.UTF_8));
         return JsonWriter.write(at.schema(), node, WITHOUT_MODULES, Visibility.ALL);
+    }
+
+    LoadedModel model() {
+        return paths.model().get().orElseThrow(DeviceValues::outdated);
     }
 
     private SchemaNode schema(Path path) {
@@ -150,7 +154,7 @@ record DeviceValues(DevicePaths paths) {
     }
 
     private boolean isNothing(TypedValue value) {
-        return paths.profile().habits().contains(DeviceProfile.Habit.ANSWERS_EMPTY)
+        return paths.has(DeviceProfile.Habit.ANSWERS_EMPTY)
                 && value.hasJsonIetfVal()
                 && value.getJsonIetfVal().isEmpty();
     }

@@ -125,7 +125,7 @@ final class GnmiBackend implements Backend {
                 _ -> true,
                 _ -> false,
                 Duration.ofSeconds(2),
-                values.paths().profile().habits().contains(DeviceProfile.Habit.DEACTIVATES));
+                values.paths().has(DeviceProfile.Habit.DEACTIVATES));
     }
 
     @Override
@@ -189,7 +189,29 @@ final class GnmiBackend implements Backend {
 
     @Override
     public void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
-        send(withTerm -> request(change, withTerm));
+        if (values.paths().has(DeviceProfile.Habit.SETS_LEAVES)) {
+            setLeaves(change);
+        } else {
+            send(withTerm -> request(change, withTerm));
+        }
+    }
+
+    private void setLeaves(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
+        var leaves = new LeafOperations(values.paths(), LeafChange.of(this, values.model(), change));
+        sendUnlessEmpty(leaves.change(), change);
+        try {
+            sendUnlessEmpty(leaves.cleanUp(), change);
+        } catch (BackendRefusedException _) {
+            // The change is in effect, so it must not count as refused.
+            log.atWarn().addKeyValue("target", target).log("the device keeps some leaves with their defaults");
+        }
+    }
+
+    private void sendUnlessEmpty(SetRequest.Builder operations, BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (operations.getDeleteCount() + operations.getUpdateCount() > 0) {
+            send(withTerm -> request(operations.clone(), change, withTerm));
+        }
     }
 
     /** gNMI has no way to ask. */
@@ -263,7 +285,10 @@ final class GnmiBackend implements Backend {
             if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED && !isThrottling(e.getStatus())) {
                 throw tooLarge(request, reason);
             }
-            if (values.paths().profile().habits().contains(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
+            if (values.paths().has(DeviceProfile.Habit.REFUSES_WITH_EXHAUSTED) && isThrottling(e.getStatus())) {
+                throw new BackendRefusedException(StatusReason.of(e.getStatus()));
+            }
+            if (values.paths().has(DeviceProfile.Habit.REFUSES_WITH_INTERNAL)
                     && e.getStatus().getCode() == Status.Code.INTERNAL
                     && e.getCause() == null
                     && !OF_TRANSPORT.matcher(reason).find()) {
@@ -287,7 +312,10 @@ final class GnmiBackend implements Backend {
     }
 
     private SetRequest request(BackendChange change, boolean withTerm) {
-        SetRequest.Builder request = values.operations(change);
+        return request(values.operations(change), change, withTerm);
+    }
+
+    private SetRequest request(SetRequest.Builder request, BackendChange change, boolean withTerm) {
         values.paths().prefix().ifPresent(request::setPrefix);
         BackendChange.Reminder reminder = change.reminder();
         if (reminder != null) {
@@ -329,11 +357,12 @@ final class GnmiBackend implements Backend {
 
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
-        return read(at, GetRequest.DataType.CONFIG);
+        return read(values.paths().readable(List.of(at)).getFirst(), GetRequest.DataType.CONFIG);
     }
 
     @Override
-    public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+    public List<Reading> read(List<Path> wanted) throws BackendRefusedException, BackendUnavailableException {
+        List<Path> places = values.paths().readable(wanted);
         boolean areTops = places.stream().allMatch(place -> place.elements().size() == 1);
         if (places.size() < 2 || places.contains(Path.ROOT) || (areTops && readsTopsSingly)) {
             return Backend.super.read(places);
@@ -536,6 +565,10 @@ final class GnmiBackend implements Backend {
 
     @Override
     public void follow(Path path, ReportListener follower) {
+        if (values.paths().has(DeviceProfile.Habit.LACKS_SUBSCRIBE)) {
+            follower.failed(true, "the device has no Subscribe");
+            return;
+        }
         List<Path> parts = path.isRoot() && !telemetry.paths().isEmpty()
                 ? telemetry.paths().stream().map(RulePattern::path).toList()
                 : values.paths().parts(path, node -> Observation.hasState(node) && hasModuleOf(node));
