@@ -77,8 +77,8 @@ paths:
       operationId: addTargets
       x-right: guarded-change
       tags: [targets]
-      summary: Add the devices of a CSV or XLSX file as targets
-      description: Adds all devices in one transaction. The file has at most 32 MiB and 20,000 devices, and can be NetBox's export of devices. Each error is a violation that names its line and column. If there is an error, nothing is stored.
+      summary: Add the devices of a table or an inventory as targets
+      description: Adds all devices in one transaction. The file has at most 32 MiB and 20,000 devices. It is CSV or XLSX, such as NetBox's export of devices, or an inventory of Ansible, gnmic or containerlab. Each error is a violation that names its line and column. If there is an error, nothing is stored.
       parameters:
         - &devices-name {name: name, in: query, description: 'Of one target, in place of a file.', schema: {type: string, maxLength: 255}}
         - &devices-address {name: address, in: query, description: 'Of that target, as HOST or HOST:PORT.', schema: {type: string, maxLength: 300}}

@@ -678,6 +678,21 @@ class CommandsTest {
     }
 
     @Test
+    void featuresAreChosenByModule() throws IOException {
+        Path yang = Files.createDirectories(folder.resolve("yang"));
+        Files.writeString(yang.resolve("lamp.yang"), "module lamp { include part; }");
+        Files.writeString(yang.resolve("part.yang"), "submodule part { belongs-to lamp { prefix l; } }");
+        Files.writeString(yang.resolve("other.yang"), "module other {}");
+
+        addLamp(yang.toString(), "--features", "lamp:dim,colour", "--features", "*:");
+
+        assertThat(new ObjectMapper().readTree(server.last().body()).path("features"))
+                .hasToString("[{\"module\":\"lamp\",\"enabled\":[\"colour\",\"dim\"]},{\"module\":\"other\"}]");
+        assertThat(addLamp(yang.toString(), "--features", "dim").err()).contains("neither MODULE:FEATURE");
+        assertThat(addLamp(yang.toString(), "--features", "lmap:dim").err()).contains("which the model lacks");
+    }
+
+    @Test
     void modelIsReadFromFoldersInFoldersAndItsModulesAreChosenByPattern() throws IOException {
         Path deep = Files.createDirectories(folder.resolve("yang/a/b"));
         Files.writeString(folder.resolve("yang/lamp.yang"), "module lamp { import other { prefix o; } }");

@@ -29,7 +29,7 @@ final class TargetsAddCommand {
     static void addTo(Declaration targets) {
         Declaration add = targets.verb(
                 "add",
-                "Adds one target, or the devices of a CSV or XLSX file in one transaction.",
+                "Adds one target, or all devices of a file: CSV, XLSX, or an inventory of Ansible, gnmic or containerlab.",
                 "Example: trimtab targets add leaf-1 --address 192.0.2.7:57400 --model openconfig --credentials lab",
                 "Example: trimtab targets add devices.csv --model openconfig --credentials lab --dry-run");
         var source = add.argument("SOURCE", "the name of one target, a file, or - for standard input");

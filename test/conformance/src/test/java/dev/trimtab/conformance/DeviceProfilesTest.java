@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +53,12 @@ class DeviceProfilesTest {
               container ports { list port { key name; leaf name { type string; } leaf mtu { type uint16; }
                 leaf up { config false; type boolean; } } }
               container host { leaf name { type string; } }
+              identity protocol; identity ospf { base protocol; }
+              container routing { list instance { key type; leaf type { type identityref { base protocol; } }
+                leaf cost { type uint16; default 10; } leaf-list area { type string; }
+                container bfd { presence on; leaf multiplier { type uint8; default 3; } }
+                choice auth { leaf key { type string; } leaf chain { type string; } }
+                list term { key name; ordered-by user; leaf name { type string; } leaf-list tag { type string; } } } }
               container filter { list rule { key id; ordered-by user; leaf id { type string; } } }
               list vlan { key id; leaf id { type uint16; } leaf name { type string; } } }""",
             "box-extra", """
@@ -170,8 +177,73 @@ class DeviceProfilesTest {
             configure(device.inside(), "{'box:ports':{'port':[{'name':'eth0/1','mtu':1400}]}}");
             assertThat(ok("GET", "/api/v1/targets/" + target + "/drift", "").toString())
                     .contains("mtu", "1400");
-            await().atMost(PATIENCE).until(() -> !device.followed().isEmpty());
+            await().atMost(PATIENCE)
+                    .until(() -> vendor == Vendor.HOLO
+                            ? state().path("subscription-error").asText().contains("has no Subscribe")
+                            : !device.followed().isEmpty());
             assertThat(device.refusals()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void holoGetsSingleLeavesAndNeverAReplace(boolean isExclusive) throws IOException {
+        String ospf = "/routing/instance[type=ospf]";
+        try (var device = new VendorDevice(Vendor.HOLO, model)) {
+            connect(device.port(), profile(Vendor.HOLO) + ",'exclusive':" + isExclusive);
+            applied("update", PORT, "{'mtu':9000}");
+
+            applied(
+                    "update",
+                    ospf,
+                    "{'cost':5,'area':['a','b'],'bfd':{},'key':'k','term':[{'name':'10'},{'name':'30','tag':['t']}]}");
+            assertThat(has(device.inside()).replace('"', '\''))
+                    .contains("'cost':5", "'bfd':{", "'key':'k'", "{'name':'10'}");
+
+            applied(
+                    "replace",
+                    ospf,
+                    "{'area':['c'],'chain':'c','term':[{'name':'10'},{'name':'20'},{'name':'30','tag':['t']}]}");
+            assertThat(has(device.inside()).replace('"', '\''))
+                    .contains("9000", "'area':['c']", "'chain':'c'", "{'name':'10'},{'name':'20'},{", "'tag':['t']")
+                    .doesNotContain("'cost':5", "bfd", "'key'");
+
+            applied("delete", ospf + "/area", "");
+            assertThat(has(device.inside())).doesNotContain("area");
+            applied("delete", "/routing", "");
+            assertThat(has(device.inside())).contains("9000").doesNotContain("ospf");
+            assertThat(device.refusals()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'filter':{'rule':[{'id':'5'},{'id':'10'}]}} | alphabetical order
+        {'filter':{'rule':[{'id':'a\\'b'}]}}          | double quote
+        {'vlan':[{'id':1}]}                          | no licence
+        """)
+    void holoIsNotSentWhatItWouldMisreadAndItsRefusalIsFinal(String value, String reason) throws IOException {
+        try (var device = new VendorDevice(Vendor.HOLO, model)) {
+            connect(device.port(), profile(Vendor.HOLO));
+            device.inside().refuse("no licence");
+
+            Clients.Answer answer = change("update", "/", value);
+
+            assertThat(answer.status()).isEqualTo(502);
+            assertThat(answer.body().toString()).contains(reason);
+        }
+    }
+
+    @Test
+    void importThatUnderstandsNothingNamesTheSettingThatFits() throws IOException {
+        try (var device = new VendorDevice(Vendor.HOLO, model)) {
+            configure(device.inside(), "{'box:host':{'name':'leaf'}}");
+            connect(device.port(), profile(Vendor.HOLO) + ",'wrap-values':false");
+
+            Clients.Answer answer = clients.rest("POST", "/api/v1/targets/" + target + "/import", "", "");
+
+            assertThat(answer.status()).isBetween(400, 499);
+            assertThat(answer.body().toString()).contains("nothing in its answer fits", "wrap-values to true");
         }
     }
 

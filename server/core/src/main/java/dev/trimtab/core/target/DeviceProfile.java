@@ -49,8 +49,8 @@ public record DeviceProfile(
         SETS_LEAVES,
         /** The device shows an ordered list in the order that it was given, and evaluates it in the order of its names. */
         EVALUATES_BY_NAME,
-        /** The device resets a Get in JSON of what it does not have. Its configuration is read from the top nodes. */
-        RESETS_EMPTY_GETS,
+        /** The device resets or refuses a Get of what it does not have. Its configuration is read from the top nodes. */
+        FAILS_EMPTY_GETS,
         /** The device answers a Set that fails its commit with the status RESOURCE_EXHAUSTED. */
         REFUSES_WITH_EXHAUSTED,
         /** The device has no Subscribe, and does not say so with UNIMPLEMENTED. */
@@ -131,8 +131,7 @@ public record DeviceProfile(
                                 "save", "never"),
                         Habit.SETS_LEAVES,
                         Habit.EVALUATES_BY_NAME,
-                        Habit.RESETS_EMPTY_GETS,
-                        Habit.ANSWERS_EMPTY,
+                        Habit.FAILS_EMPTY_GETS,
                         Habit.REFUSES_WITH_EXHAUSTED,
                         Habit.LACKS_SUBSCRIBE);
             default -> STANDARD; // the others are for NETCONF

@@ -41,7 +41,8 @@ record UnfitAnswer(
         if (foreign.stream().allMatch(one -> model.root().descendant(one.path()).isPresent())) {
             return "The values at " + names() + " do not fit their types: try another connection/encoding, such as proto";
         }
-        boolean mayWantOrigin = encoding.bytesPerPath() == 0
+        boolean hasOrigin = encoding.bytesPerPath() > 0;
+        boolean mayWantOrigin = !hasOrigin
                 && model.modules().stream().anyMatch(module -> module.name().startsWith("openconfig-"));
         return "It has " + names() + ": set the target's model to one with these nodes"
                 + (mayWantOrigin ? ", or connection/origin to openconfig if they are the device's native ones" : "");

@@ -131,7 +131,7 @@ final class DeviceColumns {
     /** A column of streets or towns has the same heading as one of host names. It is read only if there is no better one. */
     private void chooseAddresses(boolean mayGuess) {
         List<Integer> all = new ArrayList<>(candidates(ADDRESS));
-        if (all.isEmpty() || meaning(all.getFirst()).isMapped()) {
+        if (all.isEmpty() || meaning(all.getFirst()).isMapped() || !sheet.isTable()) {
             return;
         }
         boolean hasNames = all.removeAll(chosen.getOrDefault(NAME, List.of()));

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -27,7 +28,9 @@ final class DeviceSheet implements TableContent {
     /** Heap that one value needs on its way to the commit. */
     static final long VALUE_BYTES = 600;
 
-    private static final int DEVICES_MAX = 20_000;
+    static final int DEVICES_MAX = 20_000;
+    static final String TOO_MANY = "the file has more than " + DEVICES_MAX + " devices; add them in parts";
+
     private static final int FAULTS_MAX = 1000;
     private static final int SHOWN_MAX = 100;
     private static final int SAMPLES_MAX = 5;
@@ -43,6 +46,7 @@ final class DeviceSheet implements TableContent {
     private final Set<Integer> kept = new HashSet<>();
     private boolean sawUnknownHeader;
     private boolean takesAnyHeader;
+    private boolean isTable = true;
     private long cellCount;
 
     /** @param cells the non-empty cells of the columns that may be read */
@@ -61,7 +65,10 @@ final class DeviceSheet implements TableContent {
             XlsxFile.read(bytes, sheet, this);
         } else {
             Faults.requireNoSheet(sheet);
-            CsvFile.read(Texts.decode(bytes), this);
+            String text = Texts.decode(bytes);
+            Optional<HostList> hosts = InventoryFile.read(text, words -> score(words) > 0);
+            isTable = hosts.isEmpty();
+            hosts.ifPresentOrElse(list -> list.writeTo(this), () -> CsvFile.read(text, this));
         }
     }
 
@@ -83,6 +90,11 @@ final class DeviceSheet implements TableContent {
         List<String> names =
                 address.isEmpty() ? List.of(TargetFields.NAME) : List.of(TargetFields.NAME, TargetFields.ADDRESS);
         columns(names, Faults.NO_LINE).rows().accept(List.of(name, address), Faults.NO_LINE);
+    }
+
+    /** False for another program's inventory, whose names and addresses need no guessing. */
+    boolean isTable() {
+        return isTable;
     }
 
     Headings headings() {
@@ -150,7 +162,7 @@ final class DeviceSheet implements TableContent {
 
     @Override
     public String formats() {
-        return "If it has another heading, map that column to 'name'";
+        return "If it has another heading, map that column to 'name'. An inventory of Ansible, gnmic or containerlab is read too";
     }
 
     @Override
@@ -181,7 +193,7 @@ final class DeviceSheet implements TableContent {
 
     private void add(List<String> written, int line) {
         if (rows.size() == DEVICES_MAX) {
-            throw Faults.unreadable("the file has more than " + DEVICES_MAX + " devices; add them in parts");
+            throw Faults.unreadable(TOO_MANY);
         }
         List<String> all = written.stream()
                 .limit(header.size())

@@ -1,9 +1,11 @@
 package dev.trimtab.api.rest.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.catalog.TargetOperations;
+import dev.trimtab.engine.failure.FailureException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these tables, " + " separates the rows. */
 final class DeviceTableTest {
@@ -71,6 +74,68 @@ final class DeviceTableTest {
         """)
     void wrongValueIsAFaultOfItsRow(String file, String fault) {
         assertThat(read(file).faults().messages()).singleElement().asString().contains(fault);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        a ansible_host=127.0.0.1 ansible_password="x #y"            | a{address=127.0.0.1}
+        ; lab + [leaf] # all + l[08:10:2]:6030                      | l08{address=l08, label:tag.leaf=true, port=6030} + l10{address=l10, label:tag.leaf=true, port=6030}
+        [z] + a + [top:children] + z + [z:vars] + ansible_port = '1' + [top:vars] + ansible_port=2 | a{address=a, label:tag.top=true, label:tag.z=true, port=1}
+        a ansible_port=22 + localhost ansible_connection=local      | a{address=a}
+        a ansible_port=2222 ansible_connection=network_cli          | a{address=a}
+        a:22 ansible_connection=ansible.netcommon.netconf           | a{address=a, port=22, protocol=netconf}
+        all: +   children: +     nokia_srl: +       hosts: +         a: {ansible_host: '::1', ansible_password: !vault x} | a{address=::1, label:tag.nokia-srl=true}
+        {"_meta": {"hostvars": {"a": {"ansible_host": "::1"}}}, "g": {"hosts": ["a"]}} | a{address=::1, label:tag.g=true}
+        port: 6030 + targets: +   127.0.0.1:1: +   Leaf: {address: a, tags: [x]} | 127.0.0.1{address=127.0.0.1, port=1} + leaf{address=a, label:tag.x=true, port=6030}
+        address: ['a:1', 'a:2'] + targets: {b: }                    | a-1{address=a, port=1} + a-2{address=a, port=2}
+        127.0.0.1: {name: a, insecure: true}                        | a{address=127.0.0.1, port=57400}
+        --- + a: {hostname: 127.0.0.1, port: 22, groups: [g]}       | a{address=127.0.0.1, label:tag.g=true}
+        [Devices] + Name,IP + a,127.0.0.1                           | a{address=127.0.0.1}
+        Exported: today + Name,IP + a,127.0.0.1                     | a{address=127.0.0.1}
+        """)
+    void inventoriesOfOtherProgramsAreToldFromTables(String file, String devices) {
+        columnsAreReadByHeadingsAndValues(file, devices);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a ansible_password=sesame ansible_httpapi_validate_certs=false site=sesame",
+                "password: sesame + targets: {a: {skip-verify: true, event-tags: {site: sesame}}}"
+            })
+    void passwordsAndTlsSwitchesAreNamedAndNeverKept(String file) {
+        DeviceTable table = read(file);
+
+        assertThat(String.join("\n", table.sheet.notes()))
+                .containsPattern("passwords are not taken: \\w*password")
+                .containsPattern("TLS settings are not taken: \\S*(certs|verify)")
+                .contains("Other settings are not taken");
+        assertThat(List.of(table.sheet.notes(), table.sheet.samples(), table.devices()).toString())
+                .doesNotContain("sesame");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        [g] + a ansible_password=open sesame              | line 2: a variable is written as NAME=VALUE
+        [g] + a ansible_password="sesame                  | line 2: a quotation mark
+        [g] + ansible_password=sesame                     | belongs in a section
+        [g] + a + [h:vars] + x=1                          | line 3: this group has no section
+        [g] + a + [g:children] + h + [h:children] + g     | is in a cycle
+        [g] + a[9:1]                                      | a range of hosts
+        [g] + a[0:999][0:999]                             | more than 20000 devices
+        all: +   hosts: +   a:                            | line 3: a group has only hosts
+        all: +   hosts: [a                                | line 2
+        $ANSIBLE_VAULT;1.1;AES256 + 6162                  | encrypted
+        plugin: netbox.netbox.nb_inventory                | nothing is executed
+        - name: a playbook +   hosts: all                 | neither Ansible's groups
+        loader: {type: docker}                            | nothing is executed
+        name: lab + topology: {nodes: {a: }}              | ansible-inventory.yml
+        """)
+    void faultyInventoryIsRefusedWithoutItsValues(String file, String reason) {
+        assertThatThrownBy(() -> read(file))
+                .isInstanceOf(FailureException.class)
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("sesame");
     }
 
     @Test

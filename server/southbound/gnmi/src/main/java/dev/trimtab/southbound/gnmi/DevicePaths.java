@@ -123,7 +123,7 @@ record DevicePaths(TargetId target, DeviceProfile profile, Supplier<Optional<Loa
 
     /** The places at which the configuration of some paths is read. */
     List<Path> readable(List<Path> places) {
-        return has(DeviceProfile.Habit.RESETS_EMPTY_GETS)
+        return has(DeviceProfile.Habit.FAILS_EMPTY_GETS)
                 ? places.stream()
                         .map(place -> place.isRoot()
                                 ? place

@@ -4,6 +4,7 @@ import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.core.target.DeviceProfile.GetType;
 import dev.trimtab.core.target.DeviceProfile.Habit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetRequest.DataType;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads what a backend has at a path: with Get, or with a subscription where it has none. */
 record DeviceReader(GnmiConnection connection, DeviceValues values, Duration timeout) {
+    private static final String BAD_PATH = "Invalid YANG data path";
 
     /** Returns an empty list if the device has nothing at the path. */
     List<Reading> read(Path at, DataType type) throws BackendRefusedException, BackendUnavailableException {
@@ -33,11 +35,33 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 return List.of();
             }
+            if (type == DataType.CONFIG && isBadPath(e) && hasNeverCommitted()) {
+                return List.of();
+            }
             BackendUnavailableException failure = GnmiBackend.translated(e);
-            if (failure.isReset() && values.paths().has(Habit.RESETS_EMPTY_GETS) && isEmpty(at, type)) {
+            if (failure.isReset() && values.paths().has(Habit.FAILS_EMPTY_GETS) && isEmpty(at, type)) {
                 return List.of();
             }
             throw failure;
+        }
+    }
+
+    private boolean isBadPath(StatusRuntimeException e) {
+        return values.paths().has(Habit.FAILS_EMPTY_GETS)
+                && e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT
+                && String.valueOf(e.getStatus().getDescription()).startsWith(BAD_PATH);
+    }
+
+    /** Until its first commit, such a device calls each path invalid, even the wildcard that fits any configuration. */
+    private boolean hasNeverCommitted() throws BackendRefusedException, BackendUnavailableException {
+        try {
+            get(List.of(Path.ROOT.child(PathElement.ANY)), DataType.CONFIG, Encoding.PROTO);
+            return false;
+        } catch (StatusRuntimeException e) {
+            if (isBadPath(e)) {
+                return true;
+            }
+            throw GnmiBackend.translated(e);
         }
     }
 
