@@ -14,13 +14,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Explains a device's answer of which nothing fits the model, and finds the setting that would make it fit. */
+/**
+ * Explains a device's answer of which nothing fits the model, and finds the setting that would make it fit.
+ *
+ * @param isExact see {@link Backend#readsExactly}. Such a device has no dialects, and supplies its modules
+ */
 record UnfitAnswer(
         LoadedModel model,
         List<Reading> readings,
         List<Violation> foreign,
         Backend.Encoding encoding,
-        boolean isNetconf) {
+        boolean isExact) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NAMES_MAX = 5;
 
@@ -29,7 +33,7 @@ record UnfitAnswer(
     }
 
     private String advice() {
-        if (isNetconf) {
+        if (isExact) {
             return "It has " + names() + ": 'models add --from-device' makes a model from its own modules";
         }
         if (!encoding.wrapsValues() && readings.stream().anyMatch(UnfitAnswer::isWrapped)) {

@@ -97,11 +97,11 @@ final class InventoryFile {
         }
         if (members.containsKey("plugin")) {
             throw Faults.unreadable(
-                    "the file configures a plugin of Ansible, and nothing is executed; give the output of 'ansible-inventory --list' instead");
+                    "the file is for a plugin, and nothing is executed; give the output of 'ansible-inventory --list' instead");
         }
         if (members.containsKey("topology")) {
             throw Faults.unreadable(
-                    "the file is a topology of containerlab; give the ansible-inventory.yml in the deployed lab's folder instead");
+                    "the file is a topology of containerlab; give its lab folder's ansible-inventory.yml instead");
         }
         return TargetMap.read(top);
     }

@@ -117,6 +117,9 @@ final class LeafOperations {
             return;
         }
         Instance at = next.instance();
+        if (at.path().hasWildcard()) {
+            throw cannotSend(at.schema(), "its key is a wildcard");
+        }
         switch (at.schema().kind()) {
             case LEAF -> update(at.path(), at.schema(), next.node().body());
             case LEAF_LIST ->
