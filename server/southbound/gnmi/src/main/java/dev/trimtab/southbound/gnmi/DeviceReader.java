@@ -2,7 +2,10 @@ package dev.trimtab.southbound.gnmi;
 
 import dev.trimtab.codec.GnmiPrefix;
 import dev.trimtab.core.target.DeviceProfile.GetType;
+import dev.trimtab.core.target.DeviceProfile.Habit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.GetRequest.DataType;
 import dev.trimtab.proto.gnmi.Notification;
@@ -22,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads what a backend has at a path: with Get, or with a subscription where it has none. */
 record DeviceReader(GnmiConnection connection, DeviceValues values, Duration timeout) {
+    private static final String BAD_PATH = "Invalid YANG data path";
 
     /** Returns an empty list if the device has nothing at the path. */
     List<Reading> read(Path at, DataType type) throws BackendRefusedException, BackendUnavailableException {
@@ -31,6 +35,41 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 return List.of();
             }
+            if (type == DataType.CONFIG && isBadPath(e) && hasNeverCommitted()) {
+                return List.of();
+            }
+            BackendUnavailableException failure = GnmiBackend.translated(e);
+            if (failure.isReset() && values.paths().has(Habit.FAILS_EMPTY_GETS) && isEmpty(at, type)) {
+                return List.of();
+            }
+            throw failure;
+        }
+    }
+
+    private boolean isBadPath(StatusRuntimeException e) {
+        return values.paths().has(Habit.FAILS_EMPTY_GETS)
+                && e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT
+                && String.valueOf(e.getStatus().getDescription()).startsWith(BAD_PATH);
+    }
+
+    /** Until its first commit, such a device calls each path invalid, even the wildcard that fits any configuration. */
+    private boolean hasNeverCommitted() throws BackendRefusedException, BackendUnavailableException {
+        try {
+            get(List.of(Path.ROOT.child(PathElement.ANY)), DataType.CONFIG, Encoding.PROTO);
+            return false;
+        } catch (StatusRuntimeException e) {
+            if (isBadPath(e)) {
+                return true;
+            }
+            throw GnmiBackend.translated(e);
+        }
+    }
+
+    /** A reset proves no absence. In the encoding PROTO such a device answers, with no updates. */
+    private boolean isEmpty(Path at, DataType type) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            return get(List.of(at), type, Encoding.PROTO).stream().allMatch(one -> one.getUpdateCount() == 0);
+        } catch (StatusRuntimeException e) {
             throw GnmiBackend.translated(e);
         }
     }
@@ -46,7 +85,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         }
         List<Notification> answer;
         try {
-            answer = get(places, DataType.CONFIG);
+            answer = get(places, DataType.CONFIG, values.paths().encoding());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED || GnmiBackend.isThrottling(e.getStatus())) {
                 throw GnmiBackend.translated(e);
@@ -68,7 +107,7 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
             return subscribe(at);
         }
         try {
-            return get(List.of(at), type);
+            return get(List.of(at), type, values.paths().encoding());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
@@ -77,11 +116,11 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         }
     }
 
-    private List<Notification> get(List<Path> places, DataType type) {
+    private List<Notification> get(List<Path> places, DataType type, Encoding encoding) {
         DevicePaths paths = values.paths();
         var request = GetRequest.newBuilder()
                 .setType(paths.profile().getType() == GetType.ALL ? DataType.ALL : type)
-                .setEncoding(paths.encoding());
+                .setEncoding(encoding);
         places.forEach(place -> request.addPath(paths.encode(place)));
         paths.prefix().ifPresent(request::setPrefix);
         return gNMIGrpc.newBlockingStub(connection.channel())
