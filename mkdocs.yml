@@ -25,6 +25,7 @@ nav:
   - Trimtab: index.md
   - Tutorials:
       - tutorials/private-5g.md
+      - tutorials/watch-a-router.md
       - tutorials/network-device.md
       - tutorials/many-switches.md
       - tutorials/rollout.md

@@ -12,6 +12,11 @@ export class Backend {
     return Backend.start(demo('device.SimulatedDeviceMain', '0'), /simulated device at \S+:(\d+)/);
   }
 
+  /** The same with TLS, a certificate without a name, and the login noc with the password secret. */
+  static securedDevice() {
+    return Backend.start(demo('device.SimulatedDeviceMain', '0', 'tls'), /simulated device at \S+:(\d+)/);
+  }
+
   /** A mobile core; `at` is the address that the configuration of a site names. */
   static core() {
     return Backend.start(demo('sdcore.SimulatedSdCoreMain', '0'), /simulated SD-Core at (\S+)/);

@@ -82,7 +82,7 @@ it('imports a NETCONF device with its own models, also after a wrong password', 
   await page.getByRole('button', { name: 'Replace mast' }).click();
   assert.match(await page.getByLabel('Content of known_hosts').inputValue(), new RegExp(`:${port} .*\\n.*:${second} `));
   await page.getByRole('button', { name: 'Leave out file 1' }).click();
-  await page.getByText('This drops the host keys of').waitFor();
+  await page.getByText('This drops the host keys or certificates of').waitFor();
 
   await portal.request('DELETE', '/api/v1/targets/tower');
   for (const path of ['/api/v1/targets/mast', '/api/v1/models/mast/1.0.0', '/system/v1.0.x/system/system/credentials/credential/mast'])

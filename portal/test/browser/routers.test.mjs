@@ -1,6 +1,8 @@
 // Several routers: their pages, and selecting, importing, comparing and changing them.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach, before, it } from 'node:test';
 import { look } from './accessibility.mjs';
@@ -151,14 +153,71 @@ it('lets a reader compare, but not change or import', async test => {
   assert.equal(await button(page, /^(Change|Import)$/).count(), 0);
 });
 
-it('asks for the CA certificate before it sends a password over gNMI', async () => {
+it('pins the certificate of a gNMI router, builds its model, and repeats a failed import with other settings', async test => {
+  const secured = await Backend.securedDevice();
+  const folder = mkdtempSync(join(tmpdir(), 'yang-'));
+  test.after(() => secured.stop().then(() => rmSync(folder, { recursive: true })));
+  await secured.configure('west', '/system', { hostname: 'far-west' });
+  const jar = process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/jar` : 'jar';
+  execFileSync(jar, ['cf', join(folder, 'yang.zip'), '-C', join(home, 'test/fixtures/src/main/resources/yang'), 'device']);
   const page = await portal.signedIn('add-routers');
-  await page.getByLabel('Address', { exact: true }).fill(`127.0.0.1:${device.at}`);
+  await page.getByLabel('Address', { exact: true }).fill(`127.0.0.1:${secured.at}`);
+  await page.getByLabel('Name', { exact: true }).fill('west');
   await page.getByLabel('gNMI', { exact: true }).check();
   await page.getByLabel('User', { exact: true }).fill('noc');
+  await page.getByLabel('Password').fill('wrong');
+  const sent = [];
+  page.on('request', request => sent.push(request.postData() ?? ''));
+  await button(page, 'Connect').click();
+  await page.getByText('Subject: O=Example Networks. Names: none.').waitFor();
+  assert.equal(sent.join().includes('wrong'), false);
+  await button(page, 'Accept the certificate and connect').click();
+  await page.getByText('refuses the login').waitFor();
+  await look(portal, page, 'routers certificate');
   await page.getByLabel('Password').fill('secret');
-  await page.getByText('Paste the CA certificate').waitFor();
-  assert.equal(await button(page, 'Connect').isDisabled(), true);
+  await button(page, 'Accept the certificate and connect').click();
+  await page.getByText('The profile is standard, and the encoding is json-ietf').waitFor();
+  await page.getByText('the model lacks modules of the device: trimtab-link').waitFor();
+
+  await button(page, 'Build another model').click();
+  await page.route('**/gnmi/model', route => route.fulfill({ status: 409, json: { detail: `No ${route.request().postDataJSON().ref}` } }), { times: 1 });
+  await page.getByRole('combobox', { name: 'Repository' }).selectOption('https://git.invalid/yang');
+  await page.getByLabel('Tag or branch').fill('v9');
+  await button(page, 'Download').click();
+  await page.getByText('No v9').waitFor();
+  await page.getByLabel('Zip of YANG files').setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer: Buffer.from('text') });
+  await page.getByText('the file is no zip').waitFor();
+  await page.getByLabel('Zip of YANG files').setInputFiles(join(folder, 'yang.zip'));
+  await page.getByText('A model is built from 3 YANG files').waitFor();
+  await look(portal, page, 'routers model');
+
+  await page.getByText('More options').click();
+  await page.getByLabel('Other settings').fill('target-name=empty');
+  await page.waitForResponse(answer => answer.url().includes('empty'));
+  await button(page, 'Add router').click();
+  await page.getByText('0 of 1 imported').waitFor();
+  await button(page, 'Remove, and change the settings').waitFor();
+  await look(portal, page, 'routers failed');
+  await button(page, 'Remove, and change the settings').click();
+  await page.getByText('More options').click();
+  await page.getByLabel('Other settings').fill('get-type=config');
+  await page.waitForResponse(answer => answer.url().includes('get-type'));
+  await button(page, 'Add router').click();
+  await page.getByText('1 of 1 imported').waitFor();
+  const { model, connection } = await portal.request('GET', '/api/v1/targets/west');
+  assert.deepEqual([model, connection.credentials, connection.encoding, connection['observe-only']], ['west', 'west', 'json-ietf', true]);
+  await page.getByRole('link', { name: 'Open west' }).click();
+  await page.getByRole('region', { name: 'Device' }).getByText('json-ietf').waitFor();
+  await look(portal, page, 'routers profile');
+
+  await page.goto(`${portal.url}/portal/credentials`);
+  await button(page, 'Replace west').click();
+  assert.match(await page.getByLabel('Content of known_certificates').inputValue(), new RegExp(`:${secured.at} SHA256:`));
+  await button(page, 'Leave out file 1').click();
+  await page.getByText('This drops the host keys or certificates of').waitFor();
+  await look(portal, page, 'routers pins');
+  for (const path of ['/api/v1/targets/west', '/api/v1/models/west/1.0.0', '/system/v1.0.x/system/system/credentials/credential/west'])
+    await portal.request('DELETE', path);
 });
 
 it('refuses a new login for a list that only updates targets', async () => {

@@ -49,7 +49,7 @@ export class Portal {
   static async launch() {
     const portal = new Portal();
     try {
-      await portal.serve('');
+      await portal.serve('yang-repositories = https://git.invalid/yang\n'); // no test may reach the public ones
       portal.browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--no-sandbox', '--disable-dev-shm-usage'] });
       await portal.fill();
       return portal;

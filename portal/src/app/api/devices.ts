@@ -9,6 +9,9 @@ import { SYSTEM } from './targets';
 import { AnswerOf, url } from './url';
 
 export type HostKey = AnswerOf<'/api/v1/netconf/host-key', 'post'>;
+type Outcome = AnswerOf<'/api/v1/targets/{target}/connection-test', 'post'>;
+export type Certificate = NonNullable<Outcome['certificate']>;
+export type DeviceAdvice = NonNullable<Outcome['advice']>;
 export type DeviceList = components['schemas']['DeviceList'];
 export type NewDevice = DeviceList['targets'][number];
 type TargetImport = components['schemas']['TargetImport'];
@@ -19,6 +22,21 @@ export interface DeviceSource {
   query: Query;
 }
 
+/** Where the YANG of a gNMI device is: in a zip, or in a repository that the server lists. */
+export interface YangSource {
+  zip?: File;
+  repository?: string;
+  ref?: string;
+  folder?: string;
+}
+
+export interface BuiltModel {
+  model: NewModel;
+  warnings: string[];
+  release?: string;
+}
+
+const ZIP_BYTES_MAX = 14 * 1024 * 1024;
 const BYTES_MAX = 32 * 1024 * 1024;
 const POLLS = 240;
 const REQUEST_APPROVAL = { Prefer: 'request-approval' };
@@ -26,6 +44,15 @@ const REQUEST_APPROVAL = { Prefer: 'request-approval' };
 export function entryOperation(operation: 'create' | 'replace', list: 'credential' | 'target', name: string, value: unknown): Operation {
   const path = formatPath([...['system', `${list}s`].map(step => ({ name: step, keys: {} })), { name: list, keys: { name } }]);
   return { operation, target: SYSTEM, path, value };
+}
+
+function base64Of(file: File): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve((reader.result as string).split(',')[1] ?? '');
+    reader.onerror = () => reject(Problem.local(`${file.name} cannot be read.`));
+    reader.readAsDataURL(file);
+  });
 }
 
 /** The steps from the address of a device to its imported target. Changes are committed at once: each step needs the one before. */
@@ -44,9 +71,19 @@ export class Devices {
   async model(
     { address, port, proxy, credentials, profile }: NewDevice['connection'],
     implement: string[],
-  ): Promise<{ model: NewModel; warnings: string[] }> {
+  ): Promise<BuiltModel> {
     const body = { address, port, proxy, credentials, profile, implement };
-    return (await this.http.send<{ model: NewModel; warnings: string[] }>('POST', url('/api/v1/netconf/model'), { body })).body;
+    return (await this.http.send<BuiltModel>('POST', url('/api/v1/netconf/model'), { body })).body;
+  }
+
+  async buildModel({ modules, connection }: DeviceAdvice, { zip, ...place }: YangSource, implement: string[]): Promise<BuiltModel> {
+    if (zip && zip.size > ZIP_BYTES_MAX) throw Problem.local('The zip is larger than 14 MiB. Pack only the YANG files of one release.');
+    const body = { modules, implement, profile: connection['profile'], ...place, zip: zip && (await base64Of(zip)) };
+    return (await this.http.send<BuiltModel>('POST', url('/api/v1/gnmi/model'), { body })).body;
+  }
+
+  async remove(target: string): Promise<void> {
+    await this.http.send('DELETE', url('/api/v1/targets/{target}', { target }));
   }
 
   async commit(operation: Operation, comment: string): Promise<void> {

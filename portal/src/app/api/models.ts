@@ -64,8 +64,10 @@ export class Models {
     return undefined;
   }
 
-  async add(name: string, version: string, model: NewModel): Promise<void> {
-    await this.http.send('PUT', one(name, version), { body: model, headers: { 'If-None-Match': '*' } });
+  /** Returns the warnings of the loader. */
+  async add(name: string, version: string, model: NewModel): Promise<string[]> {
+    const options = { body: model, headers: { 'If-None-Match': '*' } };
+    return (await this.http.send<{ warnings?: string[] }>('PUT', one(name, version), options)).body.warnings ?? [];
   }
 
   async remove({ name, version }: Model): Promise<void> {

@@ -1,6 +1,6 @@
 import { Component, computed, input, linkedSignal, output } from '@angular/core';
 import { applyEach, form, FormField, FormRoot, pattern, readonly, required, validate } from '@angular/forms/signals';
-import { droppedHosts, KNOWN_HOSTS } from '../model/known-hosts';
+import { droppedHosts, KNOWN_CERTIFICATES, KNOWN_HOSTS } from '../model/known-hosts';
 
 export interface Draft {
   name: string;
@@ -59,18 +59,19 @@ export class CredentialsForm {
   readonly first = input.required<Draft>();
   /** Whether they cannot replace others. */
   readonly isNew = input(false);
-  /** The stored known_hosts, by the name of the credentials. */
+  /** The stored known_hosts and known_certificates, by the name of the credentials. */
   readonly pinned = input(new Map<string, string>());
   readonly action = input('Review');
   readonly isBusy = input(false);
   readonly done = output<Draft>();
   readonly cancelled = output();
 
-  protected readonly known = ['ca.crt', 'tls.crt', 'tls.key', 'username', 'kubeconfig', 'ssh-privatekey', KNOWN_HOSTS, ...ONE_LINE];
+  protected readonly known = ['ca.crt', 'tls.crt', 'tls.key', 'username', 'kubeconfig', 'ssh-privatekey', KNOWN_HOSTS, KNOWN_CERTIFICATES, ...ONE_LINE];
   private readonly draft = linkedSignal(() => this.first());
   protected readonly dropped = computed(() => {
     const { name, files } = this.draft();
-    return droppedHosts(this.pinned().get(name) ?? '', files.find(file => file.name === KNOWN_HOSTS)?.text ?? '').join(', ');
+    const pins = files.filter(file => [KNOWN_HOSTS, KNOWN_CERTIFICATES].includes(file.name)).map(file => file.text);
+    return droppedHosts(this.pinned().get(name) ?? '', pins.join('\n')).join(', ');
   });
   protected readonly tooLarge = linkedSignal({ source: this.draft, computation: () => '' });
   protected readonly fields = form(

@@ -1,12 +1,13 @@
 export const KNOWN_HOSTS = 'known_hosts';
+export const KNOWN_CERTIFICATES = 'known_certificates';
 
-/** Each host of a known_hosts file with its key. Comments and revocations are left out. */
+/** Each host of known_hosts with its key, or of known_certificates with its fingerprint. Comments and revocations are left out. */
 function pinsOf(file: string): { host: string; key: string }[] {
   return file
     .split('\n')
     .map(line => line.trim().split(/\s+/))
-    .filter(([hosts, , key]) => key && !/^[#@]/.test(hosts))
-    .flatMap(([hosts, , key]) => hosts.split(',').map(host => ({ host: host.toLowerCase(), key })));
+    .filter(([hosts, second]) => second && !/^[#@]/.test(hosts))
+    .flatMap(([hosts, second, key = second]) => hosts.split(',').map(host => ({ host: host.toLowerCase(), key })));
 }
 
 export function hostsOf(file: string): string[] {
@@ -25,6 +26,6 @@ export function unpinned<T extends { connection: Record<string, unknown> }>(file
   if ([...hosts].some(host => /[|*?]/.test(host))) return [];
   return devices.filter(({ connection: { address, port, proxy } }) => {
     const name = `${proxy ? `via-${proxy}@` : ''}${address}`.toLowerCase();
-    return !hosts.has(Number(port) === 22 ? name : `[${name}]:${port}`);
+    return !hosts.has(`[${name}]:${port}`) && !(Number(port) === 22 && hosts.has(name));
   });
 }

@@ -3,7 +3,7 @@ import { Router } from '@angular/router';
 import { Basket } from '../../api/basket';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
-import { KNOWN_HOSTS } from '../../model/known-hosts';
+import { KNOWN_CERTIFICATES, KNOWN_HOSTS } from '../../model/known-hosts';
 import { child, formatPath, parsePath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { Empty } from '../../ui/empty';
@@ -15,11 +15,16 @@ import { CredentialsForm, Draft, entryOfCredentials } from '../../guide/credenti
 interface Stored {
   name: string;
   description?: string;
-  state?: { file?: string[]; 'known-hosts'?: string; 'hidden-by-folder'?: boolean };
+  state?: { file?: string[]; 'known-hosts'?: string; 'known-certificates'?: string; 'hidden-by-folder'?: boolean };
 }
 
 const ALL = parsePath('/system/credentials');
 const pathOf = (name: string) => formatPath(child(ALL, 'credential', { name }));
+
+/** The files that are no secret, by their names. */
+function pinsOf({ state }: Stored): Partial<Record<string, string>> {
+  return { [KNOWN_HOSTS]: state?.['known-hosts'], [KNOWN_CERTIFICATES]: state?.['known-certificates'] };
+}
 
 /** The credentials in the store. They can be replaced, and never read. */
 @Component({
@@ -46,7 +51,7 @@ export class CredentialsPage {
     },
   });
   protected readonly pinned = computed(
-    () => new Map((this.all.hasValue() ? this.all.value() : []).map(one => [one.name, one.state?.['known-hosts'] ?? ''])),
+    () => new Map((this.all.hasValue() ? this.all.value() : []).map(one => [one.name, Object.values(pinsOf(one)).join('\n')])),
   );
 
   constructor() {
@@ -58,7 +63,7 @@ export class CredentialsPage {
   }
 
   protected edit(one: Stored = { name: '', state: { file: ['username', 'password'] } }): void {
-    const files = this.filesOf(one).map(name => ({ name, text: (name === KNOWN_HOSTS && one.state?.['known-hosts']) || '' }));
+    const files = this.filesOf(one).map(name => ({ name, text: pinsOf(one)[name] ?? '' }));
     this.draft.set({ name: one.name, description: one.description ?? '', files });
   }
 

@@ -1,7 +1,7 @@
 import { Component, computed, inject, linkedSignal, resource, signal } from '@angular/core';
 import { debounce, form, FormField } from '@angular/forms/signals';
 import { RouterLink } from '@angular/router';
-import { Devices } from '../../api/devices';
+import { BuiltModel, DeviceAdvice, Devices } from '../../api/devices';
 import { Models } from '../../api/models';
 import { Problem } from '../../api/problem';
 import { Schemas } from '../../api/schemas';
@@ -15,10 +15,11 @@ import { Attempt } from '../../ui/attempt';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
 import { WarningsNote } from '../../ui/warnings-note';
-import { FIRST_ANSWERS, hasNewLogin, NEW_LOGIN, sourceOf } from './answers';
+import { FIRST_ANSWERS, hasNewLogin, modulesOf, NEW_LOGIN, sourceOf } from './answers';
 import { ColumnTable } from './column-table';
 import { ImportResults } from './import-results';
 import { Messages } from './messages';
+import { ModelSource } from './model-source';
 import { KeyResult, Onboarding } from './onboarding';
 
 const TYPING_MS = 500;
@@ -26,7 +27,7 @@ const TYPING_MS = 500;
 /** Leads from an address or a device list to targets that have their model and their configuration. */
 @Component({
   selector: 'tt-add-routers',
-  imports: [AddElsewhere, ColumnTable, FormField, ImportResults, Messages, ProblemNote, RouterLink, WarningsNote],
+  imports: [AddElsewhere, ColumnTable, FormField, ImportResults, Messages, ModelSource, ProblemNote, RouterLink, WarningsNote],
   providers: [Onboarding],
   templateUrl: './add-routers.html',
   styleUrl: './add-routers.scss',
@@ -71,26 +72,47 @@ export class AddRouters {
   protected readonly list = latest(this.preview, () => this.source()?.file ?? !this.source());
   private readonly routers = computed(() => this.list()?.targets ?? []);
   private readonly netconfRouters = computed(() => this.routers().filter(one => one.connection['protocol'] === 'netconf'));
+  private readonly tlsRouters = computed(() =>
+    this.routers().filter(({ connection: { protocol, tls } }) => protocol !== 'netconf' && String(tls) !== 'false'),
+  );
   private readonly credentials = computed(() => this.answers().credentials);
   protected readonly stored = resource({
     params: () => (this.credentials() !== NEW_LOGIN && this.credentials()) || undefined,
     loader: async ({ params }) => (await this.onboarding.login(params)).state,
   });
-  private readonly knownHosts = computed(() => (this.stored.hasValue() && this.stored.value()['known-hosts']) || '');
-  protected readonly pinnedHosts = computed(() => hostsOf(this.knownHosts()));
-  /** The routers whose host keys the chosen credentials lack. */
-  protected readonly unpinned = computed(() =>
-    this.stored.hasValue() && !this.stored.value()['hidden-by-folder'] ? unpinned(this.knownHosts(), this.netconfRouters()) : [],
+  protected readonly pinnedHosts = computed(() => {
+    const state = this.stored.hasValue() ? this.stored.value() : {};
+    return hostsOf([state['known-hosts'], state['known-certificates']].join('\n'));
+  });
+  /** The routers whose host keys or certificates the chosen credentials lack. */
+  protected readonly unpinned = computed(() => {
+    if (!this.stored.hasValue() || this.stored.value()['hidden-by-folder']) return [];
+    const { file = [], 'known-hosts': keys = '', 'known-certificates': certificates = '' } = this.stored.value();
+    const needsPins = file.includes('password') && !file.includes('ca.crt');
+    return [...unpinned(keys, this.netconfRouters()), ...(needsPins ? unpinned(certificates, this.tlsRouters()) : [])];
+  });
+  /** The routers whose host keys or certificates a new login must pin. */
+  private readonly toPin = computed(() =>
+    this.unpinned().length ? this.unpinned() : [...this.netconfRouters(), ...(this.answers().ca.trim() ? [] : this.tlsRouters())],
   );
   private readonly endpoints = computed(() =>
     JSON.stringify(
-      this.routers().map(({ name, connection: { protocol, address, port, proxy } }) => [name, protocol, address, port, proxy]),
+      this.routers().map(({ name, connection: { protocol, address, port, proxy, tls } }) => [name, protocol, address, port, proxy, tls]),
     ),
   );
   protected readonly keys = linkedSignal({ source: () => [this.endpoints(), this.credentials()], computation: (): KeyResult[] => [] });
-  protected readonly match = linkedSignal({
-    source: this.endpoints,
-    computation: (): { model: string; reason: string } | undefined => undefined,
+  protected readonly hasCertificates = computed(() => this.keys().some(one => one.certificate));
+  private readonly profile = computed(() => this.answers().profile);
+  private readonly lastAdvice = linkedSignal({
+    source: () => [this.endpoints(), this.profile()],
+    computation: (): DeviceAdvice | undefined => undefined,
+  });
+  private readonly findsModel = computed(() => this.routers().length > 0 && !this.answers().model && !this.hasModelColumn());
+  protected readonly advice = computed(() => (this.findsModel() ? this.lastAdvice() : undefined));
+  protected readonly modules = computed(() => modulesOf(this.answers()), { equal: (one, other) => one.join() === other.join() });
+  protected readonly built = linkedSignal({
+    source: () => [this.advice(), this.modules()],
+    computation: (): BuiltModel | undefined => undefined,
   });
   /** These are the warnings of a dry run. A second click accepts them. */
   protected readonly warnings = linkedSignal({ source: this.source, computation: (): Warned | undefined => undefined });
@@ -101,38 +123,54 @@ export class AddRouters {
   protected readonly isLoginWaiting = computed(() => this.hasNewLogin() && this.routers().length > 0 && !this.onboarding.storedLogin());
 
   protected readonly hasModelColumn = computed(() => !!this.list()?.columns.some(column => column.field === 'model'));
-  private readonly model = computed(() => this.answers().model || (this.hasModelColumn() ? '' : (this.match()?.model ?? '')));
-  private readonly lacksModel = computed(() => this.routers().length > 0 && !this.model() && !this.hasModelColumn());
-  private readonly lacksKeys = computed(() => this.hasNewLogin() && this.netconfRouters().length > 0 && !this.keys().length);
-  protected readonly mustConnect = computed(() => this.lacksKeys() || (this.lacksModel() && !this.netconfRouters().length));
+  private readonly fetchesModel = computed(() => this.findsModel() && this.netconfRouters().length > 0);
+  private readonly lacksKeys = computed(() => this.hasNewLogin() && this.toPin().length > 0 && !this.keys().length);
+  protected readonly mustConnect = computed(() => this.lacksKeys() || (this.findsModel() && !this.fetchesModel() && !this.advice()));
 
   /** Why the guide cannot go on yet. */
   protected readonly obstacle = computed(() => {
-    const [list, { username, password, protocol, ca }] = [this.list(), this.answers()];
+    const [list, { username, password }] = [this.list(), this.answers()];
     if (!this.source()) return this.isFile() ? 'Choose a file.' : 'Enter an address.';
     if (this.preview.isLoading() || this.stored.isLoading()) return 'Checking…';
     if (!list || this.preview.error() || list.faults.length) return 'Correct the errors in step 1.';
     if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
     if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
+    if (this.advice() && !this.built() && (!this.advice()?.model || this.modules().length))
+      return 'Download or upload the YANG, or choose a model.';
     if (!this.hasNewLogin()) return '';
     if (!list.added)
       return username || password ? 'A new login is only for new routers. Clear it, and change the existing one under Credentials.' : '';
-    if (!username || !password) return 'Enter the user and the password.';
-    return protocol === 'gnmi' && !ca.trim() ? "Paste the CA certificate, or the router's own if it is self-signed." : '';
+    return username && password ? '' : 'Enter the user and the password.';
   });
   protected readonly action = computed(() => {
     const count = this.routers().length;
     if (this.warnings()) return 'Accept the warnings and commit';
-    if (this.keys().length) return count > 1 ? 'Accept the keys and add' : 'Accept the key and add';
+    const accept = `Accept the ${this.hasCertificates() ? 'certificate' : 'key'}${this.keys().length > 1 ? 's' : ''} and`;
+    if (this.mustConnect()) return this.keys().length ? `${accept} connect` : 'Connect';
+    if (this.keys().length && !this.advice()) return `${accept} add`;
     if (!count && this.list()?.updated) return 'Update';
     return count > 1 ? `Add ${count} routers` : 'Add router';
   });
 
   protected async connect(): Promise<void> {
     await this.attempt.run(async () => {
-      if (this.lacksKeys()) this.keys.set(await this.onboarding.hostKeys(this.unpinned().length ? this.unpinned() : this.netconfRouters()));
-      else this.match.set(await this.onboarding.matchingModel(this.answers(), this.routers()));
+      if (this.lacksKeys()) this.keys.set(await this.onboarding.hostKeys(this.toPin()));
+      else this.lastAdvice.set(await this.onboarding.advice(this.withLogin(), this.routers(), this.keys()));
     });
+  }
+
+  /** Removes the routers of a failed import, and returns to the form. The login and the model are used again. */
+  protected async takeBack(names: string[]): Promise<void> {
+    await this.attempt.run(async () => {
+      for (const name of names) await this.devices.remove(name);
+      this.done.set(undefined);
+      this.warnings.set(undefined);
+      this.preview.reload();
+    });
+  }
+
+  private withLogin() {
+    return { ...this.answers(), ...(this.unpinned().length ? { credentials: NEW_LOGIN, extended: this.credentials() } : {}) };
   }
 
   protected async add(): Promise<void> {
@@ -140,15 +178,12 @@ export class AddRouters {
   }
 
   private async commit(): Promise<void> {
-    const asked = this.lacksModel() ? this.netconfRouters() : this.routers();
-    const login = this.unpinned().length ? { credentials: NEW_LOGIN, extended: this.credentials() } : {};
-    const answers = await this.onboarding.prepare(
-      { ...this.answers(), ...login, model: this.model() },
-      asked,
-      this.keys(),
-      this.lacksModel(),
-    );
-    const source = sourceOf(answers, this.file(), this.columns())!;
+    const [advice, built] = [this.advice(), this.built()];
+    const asked = this.fetchesModel() ? this.netconfRouters() : this.routers();
+    const answers = await this.onboarding.prepare(this.withLogin(), asked, this.keys(), this.fetchesModel());
+    if (built) answers.model = await this.onboarding.storeModel(asked[0], built);
+    else if (advice?.model) answers.model = `${advice.model.name} ${advice.model.version}`;
+    const source = sourceOf(answers, this.file(), this.columns(), advice?.connection)!;
     this.onboarding.step.set('Adding…');
     if (!this.warnings()) {
       const plan = await this.devices.add(source, true);

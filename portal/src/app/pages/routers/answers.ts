@@ -15,7 +15,7 @@ export const FIRST_ANSWERS = {
   profile: '',
   proxy: '',
   credentials: NEW_LOGIN,
-  /** Stored credentials that the new login replaces, to add host keys to them. */
+  /** Stored credentials that the new login replaces, to add pins to them. */
   extended: '',
   username: '',
   password: '',
@@ -34,6 +34,10 @@ export function hasNewLogin({ protocol, credentials }: Answers): boolean {
   return protocol !== 'plain-gnmi' && credentials === NEW_LOGIN;
 }
 
+export function modulesOf({ modules }: Answers): string[] {
+  return modules.split(/[\s,]+/).filter(Boolean);
+}
+
 /** The settings that decide how a device is reached. */
 function connectionOf({ protocol, credentials, profile, proxy }: Answers) {
   return {
@@ -45,11 +49,18 @@ function connectionOf({ protocol, credentials, profile, proxy }: Answers) {
   };
 }
 
-export function sourceOf(answers: Answers, file: File | undefined, columns: Record<string, string>): DeviceSource | undefined {
+/** @param suggested settings that follow from a gNMI router's Capabilities; all that the person has chosen comes first */
+export function sourceOf(
+  answers: Answers,
+  file: File | undefined,
+  columns: Record<string, string>,
+  suggested: object = {},
+): DeviceSource | undefined {
   const [model, version] = answers.model.split(' ');
   const port = answers.source === 'file' ? answers.port.trim() : '';
   const chosen = pairs({ ...connectionOf(answers), model, version, port, 'observe-only': answers.may === 'observe' });
-  const query = { defaults: [chosen, answers.others.trim()].filter(Boolean).join(), fallbacks: 'drift=report', 'map-names': true };
+  const fallbacks = ['drift=report', ...Object.entries(suggested).map(pair => pair.join('='))].join();
+  const query = { defaults: [chosen, answers.others.trim()].filter(Boolean).join(), fallbacks, 'map-names': true };
   if (answers.source === 'address') {
     const address = answers.address.trim();
     return address ? { query: { ...query, address, name: answers.name.trim() || address } } : undefined;

@@ -1,4 +1,4 @@
-import { Component, computed, inject, input, OnInit, signal } from '@angular/core';
+import { Component, computed, inject, input, OnInit, output, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Devices } from '../../api/devices';
 import { Problem } from '../../api/problem';
@@ -28,6 +28,9 @@ interface Result {
       </p>
       @if (!isBusy() && failed().length) {
         <button type="button" class="button" (click)="import(failed())">Try again</button>
+        @if (failed().length === names().length) {
+          <button type="button" class="button" (click)="takenBack.emit(failed())">Remove, and change the settings</button>
+        }
       }
     </div>
     @for (result of shown(); track result.name) {
@@ -47,6 +50,8 @@ interface Result {
 })
 export class ImportResults implements OnInit {
   readonly names = input.required<string[]>();
+  /** No import has worked, and the person wants these targets removed. */
+  readonly takenBack = output<string[]>();
 
   private readonly devices = inject(Devices);
   protected readonly results = signal<Result[]>([]);

@@ -1,31 +1,30 @@
 import { inject, Injectable, signal } from '@angular/core';
 import { Operation } from '../../api/change-sets';
 import { Configurations } from '../../api/configurations';
-import { Devices, entryOperation, HostKey, NewDevice } from '../../api/devices';
-import { Models } from '../../api/models';
+import { BuiltModel, Certificate, DeviceAdvice, Devices, entryOperation, HostKey, NewDevice } from '../../api/devices';
+import { Model, Models } from '../../api/models';
 import { Problem } from '../../api/problem';
 import { CREDENTIALS, SYSTEM } from '../../api/targets';
 import { Trials } from '../../api/trials';
-import { KNOWN_HOSTS } from '../../model/known-hosts';
+import { KNOWN_CERTIFICATES, KNOWN_HOSTS } from '../../model/known-hosts';
 import { entryOf, parsePath, Path } from '../../model/path';
-import { Answers, hasNewLogin } from './answers';
+import { Answers, hasNewLogin, modulesOf } from './answers';
 import { inParallel } from './in-parallel';
 
 const VERSION = '1.0.0';
 const PROBED_MAX = 3;
-const LOGIN_FILES = ['username', 'password', KNOWN_HOSTS];
-/** Modules that unrelated models share. */
-const COMMON = /-(types|extensions)$|^iana-/;
+const LOGIN_FILES = ['username', 'password', KNOWN_HOSTS, KNOWN_CERTIFICATES];
 
 export interface KeyResult {
   name: string;
   key?: HostKey;
+  certificate?: Certificate;
   failure?: string;
 }
 
 interface LoginState {
   description?: string;
-  state?: { file?: string[]; 'known-hosts'?: string; 'hidden-by-folder'?: boolean };
+  state?: { file?: string[]; 'known-hosts'?: string; 'known-certificates'?: string; 'hidden-by-folder'?: boolean };
 }
 
 /** Prepares the login and the model of new routers. Each guide has its own instance, so a second try stores nothing twice. */
@@ -38,6 +37,8 @@ export class Onboarding {
   private readonly fetched = new Map<string, string>();
   /** The credentials that this guide has made, and may overwrite. */
   private created = '';
+  /** A connection is tried with a target, which needs some model. */
+  private anyModel?: Model;
 
   readonly storedLogin = signal('');
   readonly step = signal('');
@@ -50,7 +51,7 @@ export class Onboarding {
   async login(name: string): Promise<LoginState> {
     const path = entryOf(CREDENTIALS, ['name'], { name });
     const login = await this.configurations.get<LoginState>(SYSTEM, path, { content: 'all' });
-    if (!login.state) throw Problem.local(`The host keys of ${name} cannot be read yet. Try again.`);
+    if (!login.state) throw Problem.local(`The pins of ${name} cannot be read yet. Try again.`);
     return login;
   }
 
@@ -63,13 +64,15 @@ export class Onboarding {
     return (all as { name: string }[] | undefined)?.map(one => one.name) ?? [];
   }
 
-  /** Fails if no router answers. */
+  /** The host keys of NETCONF routers, and the certificates of gNMI routers. Fails if no router answers. */
   async hostKeys(routers: NewDevice[]): Promise<KeyResult[]> {
     const results: KeyResult[] = [];
-    await inParallel(routers, async ({ name, connection }) => {
-      this.step.set(`Reading host keys: ${results.length} of ${routers.length}…`);
+    await inParallel(routers, async router => {
+      const { name, connection } = router;
+      this.step.set(`Connecting: ${results.length} of ${routers.length}…`);
       try {
-        results.push({ name, key: await this.devices.hostKey(connection) });
+        if (connection['protocol'] === 'netconf') results.push({ name, key: await this.devices.hostKey(connection) });
+        else results.push({ name, certificate: await this.certificate(router) });
       } catch (error) {
         results.push({ name, failure: Problem.from(error).message });
       }
@@ -78,24 +81,30 @@ export class Onboarding {
     return results.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   }
 
-  /** gNMI names a device's modules, but has no way to download them. */
-  async matchingModel(answers: Answers, routers: NewDevice[]): Promise<{ model: string; reason: string }> {
-    const { router, modules } = await this.probe(answers, routers, [], true);
-    const [best] = (await this.models.list())
-      .filter(model => model.name !== SYSTEM)
-      .map(({ name, version, modules: all }) => {
-        const own = all.filter(one => !COMMON.test(one.name));
-        return { model: `${name} ${version}`, size: own.length, shared: own.filter(one => modules.includes(one.name)).length };
-      })
-      .reverse()
-      .sort((one, other) => other.shared - one.shared || one.size - other.size);
-    if (!best?.shared) {
-      throw Problem.local(
-        `${router.name} answers, but no model here has its modules. gNMI cannot download them. Add the vendor's YANG files as a model, or choose a model.`,
-      );
-    }
-    const share = best.shared === best.size ? 'all its' : `${best.shared} of its ${best.size}`;
-    return { model: best.model, reason: `${router.name} has ${share} modules` };
+  /** No password is sent: the connection is tried without a login. */
+  private async certificate(router: NewDevice): Promise<Certificate> {
+    const target = await this.triedTarget(router, undefined);
+    const { outcome, message, certificate } = await this.trials.connection(router.name, { protocol: 'gnmi' }, [target]);
+    if (certificate) return certificate;
+    throw Problem.local(
+      outcome === 'not-tried'
+        ? 'New routers need a review here, and are not contacted before it. Paste their CA certificate under More options'
+        : message.replace('set connection/tls to false', 'choose gNMI without TLS').replace(/\.$/, ''),
+    );
+  }
+
+  private async triedTarget({ name, connection }: NewDevice, credentials: unknown): Promise<Operation> {
+    this.anyModel ??= (await this.models.list()).find(one => one.name !== SYSTEM);
+    const entry = { model: this.anyModel?.name, version: this.anyModel?.version, connection: { ...connection, credentials } };
+    return entryOperation('create', 'target', name, entry);
+  }
+
+  /** What follows from the Capabilities of the first gNMI router that answers. */
+  async advice(answers: Answers, routers: NewDevice[], keys: KeyResult[]): Promise<DeviceAdvice> {
+    const { router, advice } = await this.probe(answers, routers, keys, true);
+    if (!advice?.connection['encoding']) throw Problem.local(`${router.name} offers none of the encodings JSON_IETF, JSON and PROTO.`);
+    if (!advice.modules.length) throw Problem.local(`${router.name} announces no modules. Choose its model yourself.`);
+    return advice;
   }
 
   /** Stores a new login after a router has accepted it, and fetches the model. Returns the answers with their names. */
@@ -113,7 +122,7 @@ export class Onboarding {
       if (login === fresh) this.created = login.name;
       this.storedLogin.set(login.name);
     }
-    const model = fetchesModel ? await this.fetchModel(router, credentials, answers.modules) : answers.model;
+    const model = fetchesModel ? await this.fetchModel(router, credentials, modulesOf(answers)) : answers.model;
     return { ...answers, credentials, model };
   }
 
@@ -127,25 +136,20 @@ export class Onboarding {
     routers: NewDevice[],
     keys: KeyResult[],
     needsModel: boolean,
-  ): Promise<{ router: NewDevice; modules: string[] }> {
-    const anyModel = (await this.models.list()).find(one => one.name !== SYSTEM);
+  ): Promise<{ router: NewDevice; advice?: DeviceAdvice }> {
     const login = hasNewLogin(answers) ? await this.newLogin(answers, routers[0], keys) : undefined;
     const silent = new Set(keys.filter(one => one.failure).map(one => one.name));
     const failures: string[] = [];
     for (const router of routers.filter(one => !silent.has(one.name)).slice(0, PROBED_MAX)) {
       this.step.set(`Logging in to ${router.name}…`);
-      const connection = { ...router.connection, ...(login && { credentials: login.name }) };
-      const target = entryOperation('create', 'target', router.name, { model: anyModel?.name, version: anyModel?.version, connection });
-      const {
-        outcome,
-        message,
-        modules = [],
-      } = await this.trials.connection(router.name, { protocol: 'gnmi' }, login ? [login.operation, target] : [target]);
+      const target = await this.triedTarget(router, login?.name ?? router.connection['credentials']);
+      const operations = login ? [login.operation, target] : [target];
+      const { outcome, message, advice } = await this.trials.connection(router.name, { protocol: 'gnmi' }, operations);
       // Where a new target needs an approval, the server tests nothing.
       if (outcome === 'not-tried' && needsModel) {
         throw Problem.local('New routers need a review here, and are not contacted before it. Choose their model yourself.');
       }
-      if (outcome === 'ok' || outcome === 'not-tried') return { router, modules };
+      if (outcome === 'ok' || outcome === 'not-tried') return { router, advice };
       failures.push(login ? message.replace(` of the credentials '${login.name}'`, '') : message); // they are not stored yet
     }
     throw Problem.local([...new Set(failures)].join(' '));
@@ -153,9 +157,14 @@ export class Onboarding {
 
   private async newLogin({ username, password, ca, protocol, extended }: Answers, router: NewDevice, keys: KeyResult[]) {
     const name = this.created || freeName(router.name, await this.logins());
-    const kept = extended ? (await this.login(extended)).state?.['known-hosts']?.split('\n') : [];
-    const hosts = [...new Set([...(kept ?? []), ...keys.flatMap(one => one.key?.['known-hosts'].trim() ?? [])])].join('\n');
-    const files = { username, password, known_hosts: hosts || undefined, 'ca.crt': (protocol === 'gnmi' && ca) || undefined };
+    const kept = extended ? (await this.login(extended)).state : undefined;
+    const files = {
+      username,
+      password,
+      [KNOWN_HOSTS]: joined(kept?.['known-hosts'], ...keys.map(one => one.key?.['known-hosts'])),
+      [KNOWN_CERTIFICATES]: joined(kept?.['known-certificates'], ...keys.map(one => one.certificate?.pin)),
+      'ca.crt': (protocol === 'gnmi' && ca.trim()) || undefined,
+    };
     return { name, files, operation: entryOperation(this.created ? 'replace' : 'create', 'credential', name, { files }) };
   }
 
@@ -180,27 +189,35 @@ export class Onboarding {
     return false;
   }
 
-  private async fetchModel(router: NewDevice, credentials: string, modules: string): Promise<string> {
+  private async fetchModel(router: NewDevice, credentials: string, modules: string[]): Promise<string> {
     const key = JSON.stringify([router.connection['address'], router.connection['port'], router.connection['proxy'], modules]);
     if (!this.fetched.has(key)) {
       this.step.set(`Fetching the model from ${router.name}…`);
-      const found = await this.devices.model(
-        { ...router.connection, ...(credentials && { credentials }) },
-        modules.split(/[\s,]+/).filter(Boolean),
-      );
-      const equal = await this.models.findEqual(found.model);
-      if (equal) {
-        this.note(`${router.name} has the modules of the model ${equal.name} ${equal.version}.`, ...found.warnings);
-        return `${equal.name} ${equal.version}`;
-      }
-      const taken = (await this.models.list()).map(one => one.name);
-      const name = freeName(router.name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), taken);
-      await this.models.add(name, VERSION, found.model);
-      this.fetched.set(key, `${name} ${VERSION}`);
-      this.note(`The modules of ${router.name} are stored as the model ${name} ${VERSION}.`, ...found.warnings);
+      const found = await this.devices.model({ ...router.connection, ...(credentials && { credentials }) }, modules);
+      this.fetched.set(key, await this.storeModel(router, found));
     }
     return this.fetched.get(key)!;
   }
+
+  /** Returns the name and the version of an equal model, or else adds it. */
+  async storeModel(router: NewDevice, found: BuiltModel): Promise<string> {
+    this.step.set('Storing the model…');
+    const equal = await this.models.findEqual(found.model);
+    if (equal) {
+      this.note(`${router.name} has the modules of the model ${equal.name} ${equal.version}.`, ...found.warnings);
+      return `${equal.name} ${equal.version}`;
+    }
+    const taken = (await this.models.list()).map(one => one.name);
+    const name = freeName(router.name.replaceAll('.', '-').replace(/^\d/, 'device-$&'), taken);
+    const warnings = await this.models.add(name, VERSION, found.model);
+    this.note(`The modules of ${router.name} are stored as the model ${name} ${VERSION}.`, ...found.warnings, ...warnings);
+    return `${name} ${VERSION}`;
+  }
+}
+
+/** Each line of the texts once; undefined if there is none. */
+function joined(...texts: (string | undefined)[]): string | undefined {
+  return [...new Set(texts.flatMap(text => text?.trim().split('\n') ?? []))].join('\n') || undefined;
 }
 
 function freeName(wanted: string, taken: string[]): string {

@@ -1,4 +1,4 @@
-# Tests of connections, and questions to NETCONF devices. A fragment of the API; see docs/contributing/add-an-endpoint.md.
+# Tests of connections, and questions to devices. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets/{target}/connection-test:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -30,6 +30,75 @@ paths:
                   outcome: {type: string, enum: [ok, unclear, failed, not-tried]}
                   message: {type: string}
                   modules: {type: array, items: {type: string}, description: The YANG modules that a gNMI device announces.}
+                  certificate:
+                    title: ShownCertificate
+                    type: object
+                    description: The certificate that a gNMI device has shown, whether it is trusted or not. Its texts are the device's claims.
+                    required: [fingerprint, subject, issuer, names, expires, pin]
+                    properties:
+                      fingerprint: {type: string}
+                      subject: {type: string}
+                      issuer: {type: string}
+                      names: {type: array, items: {type: string}, description: Its DNS names and IP addresses.}
+                      expires: {type: string, format: date-time}
+                      pin: {type: string, description: The line that pins it in the file known_certificates of credentials.}
+                  advice:
+                    title: DeviceAdvice
+                    type: object
+                    description: What follows from the Capabilities of the device behind a target's connection.
+                    required: [connection, modules, repositories]
+                    properties:
+                      connection: {type: object, additionalProperties: true, description: 'The settings that fit. Without encoding, the device offers none that the server speaks.'}
+                      modules: {type: array, items: {$ref: '#/components/schemas/AnnouncedModule'}, description: The modules that this connection can reach.}
+                      repositories: {type: array, items: {type: string}, description: The repositories that the server may fetch YANG from.}
+                      repository: {type: string, description: Where such devices' YANG is published.}
+                      model:
+                        title: FittingModel
+                        type: object
+                        description: The model here that fits best. Absent if none fits.
+                        required: [name, version, warnings]
+                        properties:
+                          name: {type: string}
+                          version: {type: string}
+                          warnings: {type: array, items: {type: string}}
+  /api/v1/gnmi/model:
+    post:
+      operationId: buildDeviceModel
+      x-right: administers
+      tags: [data]
+      summary: Build the model of a gNMI device from a zip or a Git repository
+      description: For those who may add models. It keeps the announced modules and what they need. Nothing is changed. If no model can be built, the answer is 409 with the cause.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: ModelBuild
+              type: object
+              required: [modules]
+              additionalProperties: false
+              properties:
+                modules: {type: array, minItems: 1, maxItems: 10000, items: {$ref: '#/components/schemas/AnnouncedModule'}}
+                implement: {type: array, items: {type: string}, description: 'Only these of the modules, with their imports, deviations and identities. * stands for any characters.'}
+                zip: {type: string, description: A zip of YANG files in Base64. It has at most 14 MiB.}
+                repository: {type: string, description: 'In place of zip, a URL that the setting yang-repositories lists.'}
+                ref: {type: string, description: 'A tag or branch. Without it, the release that fits the modules best.'}
+                folder: {type: string, description: Only this folder of the zip or the repository.}
+                profile: {type: string, description: The device's profile. It tells how its vendor's repository is laid out.}
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The model.
+          content:
+            application/json:
+              schema:
+                title: BuiltModel
+                type: object
+                required: [model, warnings]
+                properties:
+                  model: {type: object, additionalProperties: true, description: The body with which the model is added.}
+                  warnings: {type: array, items: {type: string}, description: The modules that are missing or have another revision.}
+                  release: {type: string, description: The tag or branch and the folder that were used.}
   /api/v1/netconf/host-key:
     post:
       operationId: fetchHostKey
@@ -133,3 +202,12 @@ paths:
                         last-call: {type: string, format: date-time}
                         connected: {type: boolean}
         '403': {$ref: '#/components/responses/Denied'}
+components:
+  schemas:
+    AnnouncedModule:
+      type: object
+      description: A module in the Capabilities of a gNMI device.
+      required: [name]
+      properties:
+        name: {type: string}
+        version: {type: string, description: OpenConfig's version or a revision's date.}

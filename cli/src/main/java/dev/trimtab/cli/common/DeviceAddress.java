@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a NETCONF device is.
+ * Where a device is.
  *
  * @param host for a device that calls home, the fingerprint of its host key
  * @param port null for the usual one
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record DeviceAddress(
         String host, @Nullable Integer port, @Nullable String proxy) {
     public static final int PORT = 830;
+    public static final int GNMI_PORT = 9339;
 
     private static final Pattern FORM =
             Pattern.compile("(?:via-([^@]+)@)?([^@:\\[\\]]+|\\[[^\\[\\]]+])(?::(\\d{1,5}))?");

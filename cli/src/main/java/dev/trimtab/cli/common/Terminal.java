@@ -73,9 +73,14 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi an
 
     /** Asks the person; whoever has no more to say does not agree. */
     public boolean agrees(String question) throws IOException {
-        err.print(question + " [y/N] ");
+        return ask(question + " [y/N] ").toLowerCase(Locale.ROOT).matches("y(es)?");
+    }
+
+    /** Returns the next line of standard input, without white space at its ends. */
+    public String ask(String prompt) throws IOException {
+        err.print(prompt);
         err.flush();
-        return line().strip().toLowerCase(Locale.ROOT).matches("y(es)?");
+        return line().strip();
     }
 
     /**

@@ -37,10 +37,19 @@ public final class CredentialsCommands {
         remove.changes(_ -> Call.at(TargetsApi.DELETE_DATA, "system", path(name.get(), "")));
     }
 
+    /** Ignores their state, which outlives them by a moment. */
+    public static boolean isStored(ApiClient api, String name) {
+        return !read(api, path(name, ""), "config").isEmpty();
+    }
+
     static JsonNode read(ApiClient api, ConfigPath path) {
+        return read(api, path, "all");
+    }
+
+    private static JsonNode read(ApiClient api, ConfigPath path, String content) {
         try {
             return Call.at(TargetsApi.GET_DATA, "system", path)
-                    .query("content", "all")
+                    .query("content", content)
                     .json(api);
         } catch (RefusedException e) {
             if (e.problem().status() != 404) {

@@ -8,13 +8,10 @@ import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
-import dev.trimtab.contract.credentials.CredentialsApi;
-import dev.trimtab.contract.credentials.HostKeyDto;
-import dev.trimtab.contract.credentials.HostKeyRequestDto;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.contract.targets.TargetsApi;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description =
-                "Stores credentials, and replaces their earlier files. Host keys are kept, unless you give a known_hosts.",
+                "Stores credentials, and replaces their earlier files. Pinned host keys and certificates are kept, unless you give their file.",
         footer = {"", "Example: trimtab credentials set lab ca.crt=lab-ca.pem --ask username --ask password"})
 final class CredentialsSetCommand implements Callable<Integer> {
     private static final String KNOWN_HOSTS = "known_hosts";
@@ -63,16 +60,23 @@ final class CredentialsSetCommand implements Callable<Integer> {
     private List<String> hosts = new ArrayList<>();
 
     @Option(
+            names = "--tls-host",
+            paramLabel = "HOST[:PORT]",
+            description =
+                    "shows the certificate of a gNMI device, and pins it in place of that host's earlier one if you accept it. Also via-PROXY@HOST")
+    private List<String> tlsHosts = new ArrayList<>();
+
+    @Option(
             names = "--fingerprint",
             paramLabel = "SHA256:...",
-            description = "accepts only the host key with this fingerprint, and does not ask")
+            description = "accepts only the host key or certificate with this fingerprint, and does not ask")
     private List<String> fingerprints = new ArrayList<>();
 
     @Option(
             names = "--forget-host",
             paramLabel = "HOST[:PORT]",
             description =
-                    "drops the keys of this host, so that its next login fails; an open session stays. Also via-PROXY@HOST, or a fingerprint")
+                    "drops the keys and certificates of this host, so that its next login fails; an open session stays. Also via-PROXY@HOST, or a fingerprint")
     private List<String> forgotten = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")
@@ -92,65 +96,67 @@ final class CredentialsSetCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         // Without a new description, the one that is there stays.
         ConfigPath path = CredentialsCommands.path(name, description.isEmpty() ? "/files" : "");
-        if (hosts.isEmpty() && !fingerprints.isEmpty()) {
-            throw new WrongInputException("--fingerprint needs --ssh-host");
+        if (hosts.isEmpty() && tlsHosts.isEmpty() && !fingerprints.isEmpty()) {
+            throw new WrongInputException("--fingerprint needs --ssh-host or --tls-host");
         }
         ObjectNode files = files();
         ObjectNode body = description.isEmpty()
                 ? files
                 : Json.object().put("description", description).set("files", files);
         try (ApiClient api = server.connect()) {
-            var stored = new StoredHostKeys(api, name);
-            String before = stored.read();
-            String keys = editKeys(api, before, files);
-            files.remove(KNOWN_HOSTS);
-            if (!keys.isEmpty()) {
-                files.put(KNOWN_HOSTS, keys);
-            }
+            var storedKeys = new StoredPins(api, name, "known-hosts");
+            var storedCertificates = new StoredPins(api, name, "known-certificates");
+            var keys = new HostKeyEdit(storedKeys.read());
+            var certificates = new CertificatePinEdit(storedCertificates.read());
+            String before = keys.file() + certificates.file();
+            editPins(api, keys, certificates, files);
             int exit = output.make(
                     api,
                     Call.at(TargetsApi.REPLACE_DATA, "system", path).body(body).request(),
                     options);
-            // The next command of a script builds on these keys.
-            if (exit == 0 && !options.dryRun() && !keys.equals(before) && !stored.await(keys)) {
+            // The next command of a script builds on these pins.
+            if (exit == 0
+                    && !options.dryRun()
+                    && !before.equals(keys.file() + certificates.file())
+                    && !(storedKeys.await(keys.file()) && storedCertificates.await(certificates.file()))) {
                 terminal.err()
                         .println(
-                                "the server does not show these host keys yet; until it does, another 'credentials set' loses them");
+                                "the server does not show these pins yet; until it does, another 'credentials set' loses them");
             }
             return exit;
         }
     }
 
-    private String editKeys(ApiClient api, String stored, ObjectNode files) throws IOException {
-        var edit = new HostKeyEdit(stored);
+    private void editPins(ApiClient api, HostKeyEdit keys, CertificatePinEdit certificates, ObjectNode files) throws IOException {
         if (files.has(KNOWN_HOSTS)) {
-            edit.replaceAll(files.path(KNOWN_HOSTS).asText());
+            keys.replaceAll(files.remove(KNOWN_HOSTS).asText());
         }
-        forgotten.forEach(edit::forget);
+        if (files.has(CertificatePins.FILE)) {
+            certificates.replaceAll(files.remove(CertificatePins.FILE).asText());
+        }
+        for (String host : forgotten) {
+            if (!certificates.forget(host) || keys.pins(host)) {
+                keys.forget(host);
+            }
+        }
+        var questions = new PinQuestions(api, terminal, fingerprints);
         for (String host : hosts) {
-            edit.pin(acceptedKey(api, host));
+            keys.pin(questions.hostKey(host, DeviceAddress.parse(host)));
         }
-        edit.summary().forEach(terminal.err()::println);
+        for (String host : tlsHosts) {
+            certificates.pin(questions.certificate(host, DeviceAddress.parse(host)));
+        }
+        keys.summary().forEach(terminal.err()::println);
+        certificates.summary().forEach(terminal.err()::println);
         if (!forgotten.isEmpty()) {
             terminal.err().println("an open session to such a host stays; to end it, remove its target");
         }
-        return edit.file();
-    }
-
-    /** The line of known_hosts. */
-    private String acceptedKey(ApiClient api, String host) throws IOException {
-        DeviceAddress device = DeviceAddress.parse(host);
-        HostKeyDto key = Call.of(CredentialsApi.FETCH_HOST_KEY)
-                .body(new HostKeyRequestDto(device.host(), device.port(), device.proxy()))
-                .send(api);
-        String shown = Plain.line("{} shows the host key {} {}", host, key.type(), key.fingerprint());
-        boolean isAccepted = fingerprints.isEmpty()
-                ? host.equals(key.fingerprint()) || terminal.agrees(shown + ". Is it the device's?")
-                : fingerprints.contains(key.fingerprint());
-        if (!isAccepted) {
-            throw new WrongInputException(shown + ", which was not accepted; nothing was stored");
+        if (!keys.file().isEmpty()) {
+            files.put(KNOWN_HOSTS, keys.file());
         }
-        return key.knownHosts();
+        if (!certificates.file().isEmpty()) {
+            files.put(CertificatePins.FILE, certificates.file());
+        }
     }
 
     private ObjectNode files() throws IOException {
@@ -163,7 +169,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
         }
         if (files.isEmpty()) {
             throw new WrongInputException("name at least one file, a folder with files, or --ask FILE"
-                    + (hosts.isEmpty() && forgotten.isEmpty() ? "" : "; to change host keys, enter the login again"));
+                    + (hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty() ? "" : "; to change host keys or certificates, enter the login again"));
         }
         return files;
     }

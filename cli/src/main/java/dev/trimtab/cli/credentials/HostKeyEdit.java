@@ -37,6 +37,10 @@ final class HostKeyEdit {
         }
     }
 
+    boolean pins(String host) {
+        return keys.stream().anyMatch(key -> key.pins(PinnedKey.nameOf(host)) || key.pins(host));
+    }
+
     void forget(String host) {
         String name = PinnedKey.nameOf(host);
         if (!keys.removeIf(key -> key.pins(name)) && !keys.removeIf(key -> key.pins(host))) {

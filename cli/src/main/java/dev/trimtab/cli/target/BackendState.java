@@ -23,6 +23,8 @@ final class BackendState {
         var facts = new Table("", "");
         fact(facts, "target", target.name());
         fact(facts, "model", target.model() + " " + target.version());
+        fact(facts, "profile", answer.at("/connection/profile").asText());
+        fact(facts, "encoding", answer.at("/connection/encoding").asText());
         fact(facts, "revision", target.revision());
         fact(facts, "connection", state.connection());
         fact(facts, "sync", sync(state.syncOr(""), state.partlyInEffectOr(false)));

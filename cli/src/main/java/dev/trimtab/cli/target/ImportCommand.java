@@ -1,11 +1,9 @@
 package dev.trimtab.cli.target;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ChangeOutput;
-import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.SelectorOption;
@@ -15,17 +13,16 @@ import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.targets.ImportPreviewDto;
-import dev.trimtab.contract.targets.TargetSettingsDto;
 import dev.trimtab.contract.targets.TargetStateDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +38,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description =
-                "Imports a device's current configuration into its target. With --address and --model, it adds the target first.")
+                "Imports a device's current configuration into its target. With --address, it adds the target first, and removes it again if the import fails.",
+        footer = {"", "Example: trimtab import r1 --address 192.0.2.7"})
 public final class ImportCommand implements Callable<Integer> {
     private static final int TRIES = 15;
     private static final String WAITING = "pending|unreachable";
@@ -57,43 +55,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private final WaveOptions waves = new WaveOptions();
 
-    @Option(names = "--address", paramLabel = "HOST", description = "the device's address, for a new target")
-    private String address = "";
-
-    @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out, or 830 with --netconf")
-    private int port;
-
-    @Option(
-            names = "--call-home",
-            paramLabel = "SHA256:...",
-            description =
-                    "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'")
-    private String caller = "";
-
-    @Option(names = "--proxy", paramLabel = "NAME", description = "the proxy that the new target's device is behind")
-    private String proxy = "";
-
-    @Option(names = "--model", paramLabel = "NAME/VERSION", description = "the model of a new target")
-    private String model = "";
-
-    @Option(names = "--credentials", paramLabel = "FOLDER", description = "the server's credentials for the device")
-    private String credentials = "";
-
-    @Option(
-            names = "--profile",
-            paramLabel = "NAME",
-            description =
-                    "the device profile, such as ios-xe, sr-linux, sonic, junos or netconf-sha1. With NETCONF, the default comes from the device's hello message")
-    private String profile = "";
-
-    @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
-    private boolean netconf;
-
-    @Option(names = "--observe-only", description = "never writes to the new target, and imports it periodically")
-    private boolean observes;
-
-    @Option(names = "--no-tls", description = "the device does not speak TLS")
-    private boolean plain;
+    private final NewTargetOptions device;
 
     @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, if the target has several")
     private String backend = "";
@@ -118,29 +80,17 @@ public final class ImportCommand implements Callable<Integer> {
 
     public ImportCommand(Terminal terminal) {
         this.terminal = terminal;
+        device = new NewTargetOptions(terminal);
         server = new ServerOptions(terminal);
         output = new OutputOptions(terminal);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!caller.isEmpty() && !address.isEmpty()) {
-            throw new WrongInputException("give one of --address and --call-home");
-        }
-        if (observes && !addsTarget()) {
-            throw new WrongInputException(
-                    "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
-        }
-        if (netconf && !addsTarget()) {
-            throw new WrongInputException("--netconf is for a new target, and needs --address");
-        }
-        if (!proxy.isEmpty() && address.isEmpty()) {
-            throw new WrongInputException("--proxy is for a new target, and needs --address");
-        }
+        device.check();
         selector.requireThisOr(target);
         waves.check(selector);
-        if (selector.isGiven()
-                && (waits || !(address + caller + model + credentials + profile).isEmpty() || port != 0 || plain)) {
+        if (selector.isGiven() && (waits || device.hasSettings())) {
             throw new WrongInputException("--selector takes neither --wait nor the settings of a new target");
         }
         try (ApiClient api = server.connect()) {
@@ -151,55 +101,81 @@ public final class ImportCommand implements Callable<Integer> {
                         .filter("dry-run", dryRun ? "true" : "");
                 return new SelectedBackends(terminal, output, waves).run(api, selector.addTo(approval.addTo(call)));
             }
-            if (addsTarget()) {
-                Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);
-                if (output.forPeople() && !dryRun) {
-                    terminal.out().println(Plain.line("target {} added", target));
-                }
-            }
             var progress = new ImportProgress(
                     api, Call.of(TargetsApi.GET_IMPORT_PROGRESS, target).filter("backend", backend), terminal.err());
-            JsonNode preview = progress.during(() -> preview(api));
-            var found = ImportPreviewDto.of(preview);
-            if (dryRun) {
-                List<String> configuration =
-                        found.configuration().toPrettyString().lines().toList();
-                output.print(
-                        preview,
-                        () -> new Lines()
-                                .addEach("{}", configuration)
-                                .addAll(left(found))
-                                .addAll(found.violationsOrEmpty().stream()
-                                        .map(one -> Plain.line(
-                                                "breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
-                                        .toList())
-                                .addEach("warning: {}", found.warningsOrEmpty())
-                                .toList());
-                String refusal = found.refusalOr("");
-                if (!refusal.isEmpty()) {
-                    terminal.err().println(Plain.line("the import would be refused: {}", refusal));
-                }
-                return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
-            }
-            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
-                    .query("paths", chosenPaths())
-                    .filter("backend", backend)
-                    .longerBy(UNLIMITED);
-            JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
-            var change = ApiChangeDto.of(answer);
-            output.print(
-                    answer,
-                    () -> new Lines()
-                            .addAll(
-                                    observes && !change.changed()
-                                            ? List.of(
-                                                    "its configuration is stored, and is imported again at each drift check")
-                                            : ChangeText.committed(change))
-                            .addAll(left(found))
-                            .toList());
-            ChangeOutput.warn(terminal, answer);
-            return waits ? awaitBackends(api, progress, change.transactionOr(0L)) : ExitCode.OK;
+            Imported imported = device.addsTarget() ? importFirst(api, progress) : importInto(api, progress);
+            return waits && !dryRun ? awaitBackends(api, progress, imported.transaction()) : imported.exitCode();
         }
+    }
+
+    /** @param transaction 0 if nothing has changed */
+    private record Imported(int exitCode, long transaction) {}
+
+    /** Adds the target first. What was added stays only if the import works, waits for an approval, or may have been committed. */
+    private Imported importFirst(ApiClient api, ImportProgress progress) throws IOException, InterruptedException {
+        boolean reports = output.forPeople() && !(dryRun && !device.model.get().isEmpty());
+        var added = new NewTarget(api, terminal, target, device, line -> {
+            if (reports) {
+                (dryRun ? terminal.err() : terminal.out()).println(line);
+            }
+        });
+        try {
+            added.add();
+            Imported imported = importInto(api, progress);
+            if (imported.exitCode() != ExitCode.OK) {
+                added.takeBack(output.forPeople());
+            }
+            return imported;
+        } catch (RefusedException e) {
+            if (e.problem().status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT && !e.problem().document().has("approval")) {
+                added.takeBack(output.forPeople());
+            }
+            throw e;
+        }
+    }
+
+    private Imported importInto(ApiClient api, ImportProgress progress) throws InterruptedException {
+        JsonNode preview = progress.during(() -> preview(api));
+        var found = ImportPreviewDto.of(preview);
+        if (dryRun) {
+            return new Imported(show(preview, found), 0);
+        }
+        var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
+                .query("paths", chosenPaths())
+                .filter("backend", backend)
+                .longerBy(UNLIMITED);
+        JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
+        var change = ApiChangeDto.of(answer);
+        output.print(
+                answer,
+                () -> new Lines()
+                        .addAll(
+                                device.observes() && !change.changed()
+                                        ? List.of("its configuration is stored, and is imported again at each drift check")
+                                        : ChangeText.committed(change))
+                        .addAll(left(found))
+                        .toList());
+        ChangeOutput.warn(terminal, answer);
+        return new Imported(ExitCode.OK, change.transactionOr(0L));
+    }
+
+    private int show(JsonNode preview, ImportPreviewDto found) {
+        List<String> configuration = found.configuration().toPrettyString().lines().toList();
+        output.print(
+                preview,
+                () -> new Lines()
+                        .addEach("{}", configuration)
+                        .addAll(left(found))
+                        .addAll(found.violationsOrEmpty().stream()
+                                .map(one -> Plain.line("breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
+                                .toList())
+                        .addEach("warning: {}", found.warningsOrEmpty())
+                        .toList());
+        String refusal = found.refusalOr("");
+        if (!refusal.isEmpty()) {
+            terminal.err().println(Plain.line("the import would be refused: {}", refusal));
+        }
+        return refusal.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     /** @param transaction 0 if the import has changed nothing */
@@ -249,51 +225,8 @@ public final class ImportCommand implements Callable<Integer> {
         return Call.of(TargetsApi.GET_TARGET, target).send(api).stateOr(new TargetStateDto());
     }
 
-    private boolean addsTarget() {
-        return !address.isEmpty() || !caller.isEmpty();
-    }
-
     private @Nullable String chosenPaths() {
         return paths.isEmpty() ? null : String.join(",", paths);
-    }
-
-    private TargetSettingsDto settings() {
-        String[] parts = model.split("/", 2);
-        if (parts.length != 2) {
-            throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
-        }
-        ObjectNode connection = caller.isEmpty()
-                ? Json.object().put("address", address)
-                : Json.object().put("call-home", caller).put("protocol", "netconf");
-        if (terminal.isInteractive()) {
-            connection.put("drift", "report");
-        }
-        if (netconf && caller.isEmpty()) {
-            connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
-        }
-        if (!proxy.isEmpty()) {
-            connection.put("proxy", proxy);
-        }
-        if (port != 0) {
-            connection.put("port", port);
-        }
-        if (observes) {
-            connection.put("observe-only", true);
-        }
-        if (plain) {
-            connection.put("tls", false);
-        }
-        if (!profile.isEmpty()) {
-            connection.put("profile", profile);
-        }
-        if (!credentials.isEmpty()) {
-            connection.put("credentials", credentials);
-        }
-        return new TargetSettingsDto()
-                .withName(target)
-                .withModel(parts[0])
-                .withVersion(parts[1])
-                .withConnection(connection);
     }
 
     /** The connection to a new device takes a moment. */

@@ -27,6 +27,7 @@ public final class ModuleLinks {
             "uses");
 
     private final Set<String> needs = new LinkedHashSet<>();
+    private final Set<String> neededRevisions = new HashSet<>();
     private final Set<String> includes = new LinkedHashSet<>();
     private final Set<String> deviated = new HashSet<>();
     private final Map<String, String> modulesByPrefix = new HashMap<>();
@@ -34,6 +35,7 @@ public final class ModuleLinks {
     private final Uses ofNodes = new Uses();
     private String module = "";
     private String revision = "";
+    private String version = "";
     private boolean isSubmodule;
     private boolean hasNodes;
 
@@ -70,6 +72,7 @@ public final class ModuleLinks {
         }
         switch (keyword) {
             case "prefix" -> modulesByPrefix.put(argument, depth == 1 ? module : imported);
+            case "revision-date" -> neededRevisions.add(imported + "@" + argument);
             case "uses" -> current.names().add(name("grouping", argument));
             case "type" -> current.names().add(name("typedef", argument));
             case "base" -> current.names().add(name("identity", argument));
@@ -94,7 +97,7 @@ public final class ModuleLinks {
             }
             case "belongs-to" -> module = argument;
             case "revision" -> revision = argument.compareTo(revision) > 0 ? argument : revision;
-            default -> {}
+            default -> version = keyword.endsWith(":openconfig-version") ? argument : version;
         }
     }
 
@@ -120,6 +123,16 @@ public final class ModuleLinks {
     /** The newest; empty without any. */
     public String revision() {
         return revision;
+    }
+
+    /** OpenConfig's version of the module, or else its revision. */
+    public String version() {
+        return version.isEmpty() ? revision : version;
+    }
+
+    /** The imports and includes that name a revision, each as {@code NAME@REVISION}. */
+    public Set<String> neededRevisions() {
+        return neededRevisions;
     }
 
     public boolean isSubmodule() {

@@ -1,12 +1,24 @@
 package dev.trimtab.app;
 
 import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
+import dev.trimtab.contract.credentials.DeviceAdviceDto;
+import dev.trimtab.contract.credentials.ShownCertificateDto;
+import dev.trimtab.southbound.gnmi.GnmiProbe;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** How a test of a connection went. The message is a sentence without its full stop. */
-record ConnectionOutcome(String outcome, String message, List<String> modules) {
+record ConnectionOutcome(String outcome, String message, GnmiProbe.@Nullable Result device, @Nullable DeviceAdviceDto advice) {
+    private static final Set<Integer> DNS_AND_IP = Set.of(2, 7);
+
     private ConnectionOutcome(String outcome, String message) {
-        this(outcome, message, List.of());
+        this(outcome, message, null, null);
     }
 
     /** The system has given an answer of its protocol. */
@@ -29,14 +41,46 @@ record ConnectionOutcome(String outcome, String message, List<String> modules) {
     }
 
     ConnectionOutcome and(String sentence) {
-        return new ConnectionOutcome(outcome, message + ". " + sentence, modules);
+        return new ConnectionOutcome(outcome, message + ". " + sentence, device, advice);
     }
 
-    ConnectionOutcome withModules(List<String> announced) {
-        return new ConnectionOutcome(outcome, message, announced);
+    static ConnectionOutcome of(GnmiProbe.Result device, @Nullable DeviceAdviceDto advice) {
+        return new ConnectionOutcome(device.capabilities() == null ? "failed" : "ok", device.message(), device, advice);
     }
 
     ConnectionOutcomeDto dto() {
-        return new ConnectionOutcomeDto(outcome, message + ".", modules.isEmpty() ? null : modules);
+        Optional<GnmiProbe.Result> shown = Optional.ofNullable(device);
+        return new ConnectionOutcomeDto(
+                outcome,
+                message + ".",
+                shown.map(GnmiProbe.Result::capabilities)
+                        .map(all -> all.modules().stream().map(GnmiProbe.AnnouncedModule::name).toList())
+                        .filter(names -> !names.isEmpty())
+                        .orElse(null),
+                shown.map(GnmiProbe.Result::certificate).map(ConnectionOutcome::dto).orElse(null),
+                advice);
+    }
+
+    private static ShownCertificateDto dto(GnmiProbe.Shown shown) {
+        X509Certificate certificate = shown.certificate();
+        return new ShownCertificateDto(
+                shown.pin().fingerprint(),
+                certificate.getSubjectX500Principal().toString(),
+                certificate.getIssuerX500Principal().toString(),
+                names(certificate),
+                certificate.getNotAfter().toInstant(),
+                shown.pin().line());
+    }
+
+    private static List<String> names(X509Certificate certificate) {
+        try {
+            return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> name.getFirst() instanceof Integer type && DNS_AND_IP.contains(type))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        } catch (CertificateParsingException _) {
+            return List.of("(unreadable)");
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.app.yang.DeviceAdvice;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.connections.proxy.ProxiedUri;
@@ -46,7 +47,8 @@ record ConnectionProbe(
         ChangeSets changeSets,
         ServerCredentials credentials,
         CallHome callHome,
-        OutboundProxy outbound) {
+        OutboundProxy outbound,
+        DeviceAdvice advice) {
 
     private static final int URL_MAX = 2048;
 
@@ -115,9 +117,12 @@ record ConnectionProbe(
                     yield netconf(new NetconfProbe(settings, source, new DeviceRoutes(proxies, callHome)));
                 }
                 GnmiProbe.Result result = GnmiProbe.of(settings, source, proxies);
-                yield result.answers()
-                        ? ConnectionOutcome.ok(result.message()).withModules(result.modules())
-                        : ConnectionOutcome.failed(result.message());
+                GnmiProbe.Capabilities device = result.capabilities();
+                yield ConnectionOutcome.of(
+                        result,
+                        device == null || !name.equals(BackendId.DEFAULT)
+                                ? null
+                                : advice.of(device, read(system, TargetCatalog.entry(target).child("connection"))));
             }
             default -> throw Json.malformed("protocol is one of http, kubernetes, git, gnmi and netconf");
         };

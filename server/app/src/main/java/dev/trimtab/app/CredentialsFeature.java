@@ -5,11 +5,15 @@ import dev.trimtab.access.credentials.CredentialValidation;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.app.yang.DeviceAdvice;
+import dev.trimtab.app.yang.ModelBuilds;
+import dev.trimtab.app.yang.YangRepositories;
 import dev.trimtab.contract.credentials.CredentialsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.core.target.catalog.ModelBounds;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.netconf.DeviceRoutes;
 import dev.trimtab.southbound.proxy.ProxyRightsCheck;
@@ -22,7 +26,7 @@ import java.util.List;
  *
  * @param folders has the folders of credentials
  */
-record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes)
+record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes, YangRepositories repositories, ModelBounds bounds)
         implements Feature {
     /** Nothing announces a new folder. */
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -45,12 +49,15 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, De
                 changeSets,
                 new ServerCredentials(folders, kernel.targets()),
                 deviceRoutes.callHome(),
-                deviceRoutes.proxies().outbound());
+                deviceRoutes.proxies().outbound(),
+                new DeviceAdvice(kernel.models(), repositories));
         api.routes().answer(CredentialsApi.TEST_CONNECTION, probe::post);
         var devices = new NetconfResource(kernel, changeSets, probe.credentials(), deviceRoutes);
         api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);
         api.routes().answer(CredentialsApi.FETCH_HOST_KEY, devices::hostKey);
         api.routes().answerJson(CredentialsApi.FETCH_DEVICE_MODEL, devices::model);
+        var builds = new ModelBuilds(kernel.authorizer(), repositories, bounds, deviceRoutes.proxies().outbound());
+        api.routes().answer(CredentialsApi.BUILD_DEVICE_MODEL, builds::post);
     }
 
     @Override

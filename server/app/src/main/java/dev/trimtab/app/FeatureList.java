@@ -50,7 +50,9 @@ public final class FeatureList {
                         p.kernel(),
                         p.changeSets(),
                         config.credentials(),
-                        new DeviceRoutes(p.base().proxies(), callHome)),
+                        new DeviceRoutes(p.base().proxies(), callHome),
+                        config.yangRepositories(),
+                        config.limits().models()),
                 p -> new KeysFeature(
                         p.kernel(),
                         p.base().audit(),

@@ -37,6 +37,8 @@ class SchemathesisTest {
             "the same",
             "fetchDeviceModel",
             "the same",
+            "buildDeviceModel",
+            "the server could download from a public repository",
             "notifyRepository",
             "it takes a forge's signature, and no login",
             "logout",

@@ -3,6 +3,7 @@ package dev.trimtab.access.credentials;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,7 +108,14 @@ final class CredentialList {
                 .map(line -> line.group().strip());
     }
 
-    Set<String> hostKeys(String name) {
-        return text(name).stream().flatMap(text -> hostKeys(files(text))).collect(Collectors.toSet());
+    /** The lines of {@code known_certificates}, without comments. */
+    static Stream<String> certificatePins(Map<String, String> files) {
+        return new CertificatePins(files.getOrDefault(CertificatePins.FILE, ""))
+                .all().stream().map(CertificatePins.Pin::line);
+    }
+
+    /** The lines that {@code kind} finds in the files of these credentials. */
+    Set<String> pins(String name, Function<Map<String, String>, Stream<String>> kind) {
+        return text(name).stream().map(CredentialList::files).flatMap(kind).collect(Collectors.toSet());
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Keeps the {@code state} of stored credentials up to date. For one thread. */
 public final class CredentialReport {
@@ -68,14 +69,18 @@ public final class CredentialReport {
         ArrayNode files = JsonNodeFactory.instance.arrayNode();
         Map<String, String> texts = CredentialList.files(state.text());
         texts.keySet().forEach(files::add);
-        String keys = CredentialList.hostKeys(texts).collect(Collectors.joining("\n"));
-        var hosts = place.child("known-hosts");
         var hidden = place.child("hidden-by-folder");
         return List.of(
                 new Edit.Put(place.child("file"), files.toString(), null),
-                keys.isEmpty()
-                        ? new Edit.Delete(hosts, "\"\"")
-                        : new Edit.Put(hosts, files.textNode(keys).toString(), null),
+                lines(place.child("known-hosts"), CredentialList.hostKeys(texts)),
+                lines(place.child("known-certificates"), CredentialList.certificatePins(texts)),
                 state.isHidden() ? new Edit.Put(hidden, "true", null) : new Edit.Delete(hidden, "true"));
+    }
+
+    private static Edit lines(dev.trimtab.model.Path leaf, Stream<String> lines) {
+        String text = lines.collect(Collectors.joining("\n"));
+        return text.isEmpty()
+                ? new Edit.Delete(leaf, "\"\"")
+                : new Edit.Put(leaf, JsonNodeFactory.instance.textNode(text).toString(), null);
     }
 }

@@ -1,7 +1,9 @@
 package dev.trimtab.access.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
@@ -22,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Refuses stored credentials that are no set of files, or that a folder would hide. No message quotes them.
@@ -33,6 +37,8 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
     private static final int FILES_MAX = 32;
     private static final int BYTES_MAX = 1 << 20;
     private static final Pattern FILE = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_.\\-]{0,62}");
+    private static final Map<String, Function<Map<String, String>, Stream<String>>> PINS =
+            ImmutableMap.of("host keys", CredentialList::hostKeys, "certificates", CredentialList::certificatePins);
 
     @Override
     public Check place() {
@@ -80,13 +86,16 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
         if (files.valueStream().anyMatch(file -> file.asText().equals(Mask.TEXT))) {
             return Optional.of("'" + Mask.TEXT + "' cannot keep a single file: write all of them");
         }
+        if (!new CertificatePins(files.path(CertificatePins.FILE).asText()).isValid()) {
+            return Optional.of(CertificatePins.BAD_LINE);
+        }
         long bytes = files.valueStream()
                 .mapToLong(file -> file.asText().getBytes(StandardCharsets.UTF_8).length)
                 .sum();
         return bytes > BYTES_MAX ? Optional.of("the files have more than 1 MiB together") : Optional.empty();
     }
 
-    /** A write of the files replaces all of them, and so the pinned host keys too. */
+    /** A write of the files replaces all of them, and so the pinned host keys and certificates too. */
     @Override
     public Map<dev.trimtab.model.Path, String> losses(TargetSnapshot before, TargetSnapshot after) {
         var old = new CredentialList(before.model(), before.root());
@@ -94,11 +103,17 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
         Map<dev.trimtab.model.Path, String> losses = new HashMap<>();
         for (String name : next.names()) {
             if (!old.text(name).equals(next.text(name))) {
-                Set<String> lost = Sets.difference(old.hostKeys(name), next.hostKeys(name));
+                List<String> lost = new ArrayList<>();
+                PINS.forEach((what, kind) -> {
+                    int count = Sets.difference(old.pins(name, kind), next.pins(name, kind)).size();
+                    if (count > 0) {
+                        lost.add(count + " of the " + what);
+                    }
+                });
                 if (!lost.isEmpty()) {
                     losses.put(
                             CredentialList.path(name),
-                            "This replaces or drops " + lost.size() + " of the host keys that the credentials " + name
+                            "This replaces or drops " + String.join(" and ", lost) + " that the credentials " + name
                                     + " pin. To keep them, use 'trimtab credentials set " + name + "'.");
                 }
             }

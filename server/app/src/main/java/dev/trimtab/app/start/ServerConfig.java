@@ -12,9 +12,11 @@ import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TlsSettings;
+import dev.trimtab.app.yang.YangRepositories;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.connections.Tls;
 import dev.trimtab.connections.proxy.OutboundProxy;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.target.catalog.ModelBounds;
@@ -70,6 +72,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients the certificates of gNMI clients that say who they are; {@code client-authorities}, without it they say nothing
  * @param oidc the identity provider; {@code oidc-issuer}, without it only the server's own users sign in
  * @param outboundProxy the company's proxy; {@code outbound-proxy}, without it the JVM's options apply
+ * @param yangRepositories where the server may fetch the YANG of gNMI devices; {@code yang-repositories}
  * @param audit how much of the audit record is kept
  * @param opa the Open Policy Agent server that decides who may do what; {@code opa-url}, {@code opa-timeout-ms}, {@code opa-cache-seconds};
  *     without the first the server decides by itself
@@ -95,6 +98,7 @@ public record ServerConfig(
         Optional<ClientCertificates> clients,
         Optional<OidcSettings> oidc,
         Optional<OutboundProxy.Settings> outboundProxy,
+        YangRepositories yangRepositories,
         AuditSettings audit,
         Optional<OpaSettings> opa,
         Optional<ClusterSettings> cluster,
@@ -258,6 +262,7 @@ public record ServerConfig(
                 settings.clients(),
                 settings.oidc(),
                 ProxyOptions.read(settings),
+                settings.yangRepositories(),
                 new AuditSettings(
                         settings.number("audit-days", 1, 36_500, 365),
                         (long) settings.number("audit-mebibytes", 32, 1 << 20, 1024) << 20),
@@ -344,6 +349,17 @@ public record ServerConfig(
                         + ", which is in the data folder; the key has to lie elsewhere");
             }
             return new DataKeyFile(file);
+        }
+
+        YangRepositories yangRepositories() {
+            Tls tls = file("yang-repository-authorities").map(Tls::trusting).orElse(Tls.DEFAULT);
+            long bytesMax = (long) number("yang-download-mebibytes", 1, 16_384, 256) << 20;
+            try {
+                return new YangRepositories(
+                        YangRepositories.parse(text("yang-repositories", YangRepositories.KNOWN)), tls, bytesMax);
+            } catch (IllegalArgumentException e) {
+                throw new StartException("setting yang-repositories is wrong: " + e.getMessage(), e);
+            }
         }
 
         Optional<Address> callHome() {

@@ -162,6 +162,7 @@ final class RefusalsTest {
         "POST,   /api/v1/alarm-routes/noc/test,                    403, 403",
         "GET,    /api/v1/netconf/callers,                          403, 403",
         "POST,   /api/v1/netconf/host-key,                         403, 403",
+        "POST,   /api/v1/gnmi/model,                               403, 403",
         "POST,   /api/v1/netconf/model,                            403, 403",
         "POST,   /api/v1/dials/absent/preview,                     403, 403",
         "GET,    /api/v1/models/aether/2.1.0/nodes,                200, 200",

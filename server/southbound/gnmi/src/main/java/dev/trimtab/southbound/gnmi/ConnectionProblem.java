@@ -25,12 +25,16 @@ final class ConnectionProblem {
         if (has(NotSslRecordException.class, cause)) {
             return place + " does not speak TLS; if that is meant to be, set connection/tls to false";
         }
+        if (has(DeviceTrust.NotPinnedException.class, cause)) {
+            return place + " shows another certificate than the pinned one;"
+                    + " if it was renewed, pin it with 'trimtab credentials set --tls-host'";
+        }
         if (has(CertificateExpiredException.class, cause)) {
             return place + " has a certificate that has expired";
         }
         if (has(CertPathBuilderException.class, cause)) {
             return place + " has a certificate that is signed by nobody whom this server trusts;"
-                    + " its authority belongs into the file ca.crt of connection/credentials";
+                    + " its authority belongs into the file ca.crt of connection/credentials, or pin it there";
         }
         if (has(CertificateException.class, cause)) {
             return place + " has a certificate for another name; if that is meant to be, set connection/tls-name";

@@ -7,7 +7,7 @@ import java.util.List;
 /** Opens channels to one backend. Thread-safe. */
 interface Dialer extends AutoCloseable {
     /** Why a dialer shuts down a channel that it has opened. */
-    String NEW_AUTHORITY = "the credentials have a new CA certificate; the server connects again";
+    String NEW_AUTHORITY = "the credentials have a new CA certificate or pin; the server connects again";
 
     /** To be tried in turn. */
     List<String> addresses();

@@ -1,16 +1,19 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.proxy.Proxies;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
-import dev.trimtab.proto.gnmi.ModelData;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a backend on the network once for its capabilities, over a channel as the server's own connection has it. */
 public final class GnmiProbe {
@@ -19,27 +22,49 @@ public final class GnmiProbe {
 
     private GnmiProbe() {}
 
-    /** Whether an address has answered in gNMI, with a message for the operator and the announced modules. */
-    public record Result(boolean answers, String message, List<String> modules) {
-        Result(boolean answers, String message) {
-            this(answers, message, List.of());
+    /**
+     * What the backend has shown, with a message for the operator.
+     *
+     * @param capabilities null unless an address has answered in gNMI
+     * @param certificate that of the last address that was tried, trusted or not; null if it has shown none
+     */
+    public record Result(String message, @Nullable Capabilities capabilities, @Nullable Shown certificate) {
+        Result(String failure) {
+            this(failure, null, null);
         }
     }
 
+    /** The encodings have gNMI's names, such as {@code JSON_IETF}. */
+    public record Capabilities(List<AnnouncedModule> modules, List<String> encodings) {}
+
+    /** A module as the backend names it. */
+    public record AnnouncedModule(String name, String version) {}
+
+    /** A certificate, and the pin that would trust it. */
+    public record Shown(X509Certificate certificate, CertificatePins.Pin pin) {}
+
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     public static Result of(ConnectionSettings settings, CredentialSource credentials, Proxies proxies) {
-        var result = new Result(false, "there is no address");
-        try (var dialer =
-                new NetworkDialer(settings, new TlsContexts(), credentials, proxies, ANSWER_BYTES_MAX, Runnable::run)) {
+        var result = new Result("there is no address");
+        var shown = new AtomicReference<@Nullable X509Certificate>();
+        var contexts = new TlsContexts(shown::set);
+        try (var dialer = new NetworkDialer(settings, contexts, credentials, proxies, ANSWER_BYTES_MAX, Runnable::run)) {
             for (String address : dialer.addresses()) {
                 result = ask(dialer, address, settings.port());
-                if (result.answers()) {
+                X509Certificate certificate = shown.getAndSet(null);
+                if (certificate != null) {
+                    var pin = new CertificatePins.Pin(
+                            CertificatePins.place(address, settings.port(), settings.proxy()),
+                            CertificatePins.fingerprint(certificate));
+                    result = new Result(result.message(), result.capabilities(), new Shown(certificate, pin));
+                }
+                if (result.capabilities() != null) {
                     break;
                 }
             }
             return result;
         } catch (DialException e) {
-            return new Result(false, String.valueOf(e.getMessage()));
+            return new Result(String.valueOf(e.getMessage()));
         }
     }
 
@@ -50,16 +75,15 @@ public final class GnmiProbe {
             var answer = gNMIGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(TIMEOUT)
                     .capabilities(CapabilityRequest.getDefaultInstance());
-            return new Result(
-                    true,
-                    place + " answers in gNMI",
+            var capabilities = new Capabilities(
                     answer.getSupportedModelsList().stream()
-                            .map(ModelData::getName)
-                            .toList());
+                            .map(one -> new AnnouncedModule(one.getName(), one.getVersion()))
+                            .toList(),
+                    answer.getSupportedEncodingsList().stream().map(Enum::name).toList());
+            return new Result(place + " answers in gNMI", capabilities, null);
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
             return new Result(
-                    false,
                     switch (status.getCode()) {
                         case UNAUTHENTICATED, PERMISSION_DENIED -> place + " refuses the login, or wants one";
                         case UNIMPLEMENTED -> place + " answers, but does not tell its gNMI capabilities";

@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
-import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
@@ -24,6 +24,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -119,11 +120,12 @@ final class NetworkDialer implements Dialer {
         }
         try {
             String name = settings.security().credentials();
-            Credentials credentials = name == null ? null : source.named(name);
-            TlsContexts.Made tls = contexts.of(credentials);
-            if (credentials != null) {
-                login(credentials); // says now what is wrong with the files
-                builder.intercept(new Login(source, credentials.name(), tls.authority(), giveUp));
+            Credentials credentials = name == null ? Credentials.of("", Map.of()) : source.named(name);
+            String place = CertificatePins.place(address, settings.port(), settings.proxy());
+            TlsContexts.Made tls = contexts.of(credentials, place);
+            if (name != null) {
+                login(credentials, tls.trusted()); // says now what is wrong with the files
+                builder.intercept(new Login(source, name, place, tls.trusted(), giveUp));
             }
             return builder.sslContext(tls.context());
         } catch (IllegalArgumentException | SSLException e) {
@@ -145,9 +147,9 @@ final class NetworkDialer implements Dialer {
 
     /**
      * The login that each call carries. Anyone who may configure targets chooses the address, so a secret goes only to a backend whose
-     * certificate the same credentials' CA has signed.
+     * certificate the same credentials pin, or their CA has signed.
      */
-    private static Metadata login(Credentials credentials) {
+    private static Metadata login(Credentials credentials, TlsContexts.Trusted trusted) {
         String username = credentials.line("username");
         String password = credentials.line("password");
         String token = credentials.line("token");
@@ -162,8 +164,9 @@ final class NetworkDialer implements Dialer {
         if (!token.isEmpty()) {
             login.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
         }
-        if (!login.keys().isEmpty() && !credentials.has("ca.crt")) {
-            throw credentials.problem("a password or a token needs a ca.crt beside it: it is sent to nobody else");
+        if (!login.keys().isEmpty() && trusted.isEmpty()) {
+            throw credentials.problem("a password or a token needs a ca.crt beside it, or a pin for this address:"
+                    + " it is sent to nobody else. 'trimtab credentials set --tls-host' pins a certificate");
         }
         return login;
     }
@@ -176,19 +179,21 @@ final class NetworkDialer implements Dialer {
     }
 
     /**
-     * Sends name and password, or the token, with each call. When the credentials have another CA certificate than the one that the backend
-     * was checked against, it sends nothing and gives up the channel.
+     * Sends name and password, or the token, with each call. When the credentials have another CA certificate or pin than the backend was
+     * checked against, it sends nothing and gives up the channel.
      */
     private static final class Login extends CallCredentials implements ClientInterceptor {
         private final CredentialSource source;
         private final String name;
-        private final Optional<String> authority;
+        private final String place;
+        private final TlsContexts.Trusted trusted;
         private final Runnable giveUp;
 
-        Login(CredentialSource source, String name, Optional<String> authority, Runnable giveUp) {
+        Login(CredentialSource source, String name, String place, TlsContexts.Trusted trusted, Runnable giveUp) {
             this.source = source;
             this.name = name;
-            this.authority = authority;
+            this.place = place;
+            this.trusted = trusted;
             this.giveUp = giveUp;
         }
 
@@ -201,9 +206,8 @@ final class NetworkDialer implements Dialer {
         public void applyRequestMetadata(RequestInfo request, Executor executor, MetadataApplier applier) {
             try {
                 Credentials now = source.named(name);
-                Metadata login = login(now);
-                if (now.files().apply("ca.crt").map(CredentialFile::text).equals(authority)) {
-                    applier.apply(login);
+                if (TlsContexts.Trusted.by(now, place).equals(trusted)) {
+                    applier.apply(login(now, trusted));
                 } else {
                     applier.fail(Status.UNAVAILABLE.withDescription(Dialer.NEW_AUTHORITY));
                     giveUp.run();

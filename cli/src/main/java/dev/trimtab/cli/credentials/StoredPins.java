@@ -7,15 +7,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The host keys in the state of stored credentials. That state follows a commit within about a second. */
-record StoredHostKeys(ApiClient api, String name) {
+/**
+ * The host keys or the pinned certificates in the state of stored credentials. That state follows a commit within about a second.
+ *
+ * @param leaf {@code known-hosts} or {@code known-certificates}
+ */
+record StoredPins(ApiClient api, String name, String leaf) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int POLLS = 50;
 
     /** Empty for new credentials. */
     String read() throws InterruptedException {
         return poll(entry -> entry.isEmpty() || entry.has("state"))
-                .map(StoredHostKeys::keys)
+                .map(this::keys)
                 .orElseThrow(() -> new WrongInputException(
                         "the host keys of " + name + " cannot be read now; nothing was stored"));
     }
@@ -25,8 +29,8 @@ record StoredHostKeys(ApiClient api, String name) {
         return poll(entry -> keys(entry).equals(file)).isPresent();
     }
 
-    private static String keys(JsonNode entry) {
-        return entry.at("/state/known-hosts").asText();
+    private String keys(JsonNode entry) {
+        return entry.path("state").path(leaf).asText();
     }
 
     private Optional<JsonNode> poll(Predicate<JsonNode> isReady) throws InterruptedException {

@@ -1,0 +1,144 @@
+package dev.trimtab.app.yang;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Strings;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.contract.credentials.BuiltModelDto;
+import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.document.yang.ModuleChoice;
+import dev.trimtab.document.yang.ModuleLinks;
+import dev.trimtab.model.Quirk;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Narrows a collection of YANG files to the modules that a device announces, and what they need. For one use. */
+final class ModelAssembly {
+    private static final long READ_CHARACTERS_MAX = 1L << 30;
+    private static final String FEWER = "; name the modules to implement";
+
+    private final Map<String, List<YangFile>> files;
+    private final Announced device;
+    private final ModelBounds bounds;
+    private final ModuleChoice choice = new ModuleChoice(this::read);
+    /** The copies of each module that was read, the one to use first. */
+    private final Map<String, List<Copy>> copies = new HashMap<>();
+
+    private final List<String> warnings = new ArrayList<>();
+    /** The path of a file that has the device's version. Among equal copies, the nearest to it is probably of the same release. */
+    private String anchor = "";
+
+    private long charactersRead;
+
+    private record Copy(YangFile file, ModuleLinks links) {}
+
+    ModelAssembly(List<YangFile> files, Announced device, ModelBounds bounds) {
+        this.files = files.stream().collect(Collectors.groupingBy(file -> YangFile.module(file.path())));
+        this.device = device;
+        this.bounds = bounds;
+    }
+
+    /** @param wanted names of modules, in which {@code *} stands for any characters; empty for all that are announced */
+    BuiltModelDto build(List<String> wanted) throws IOException {
+        Set<String> meant = new TreeSet<>(wanted.isEmpty() ? device.names() : Set.of());
+        for (String pattern : wanted) {
+            List<String> names = ModuleChoice.matching(pattern, device.names());
+            if (names.isEmpty()) {
+                throw new IOException("the device announces no module " + pattern);
+            }
+            meant.addAll(names);
+        }
+        List<String> missing = meant.stream().filter(name -> !files.containsKey(name)).toList();
+        missing.forEach(meant::remove);
+        if (meant.isEmpty()) {
+            throw new IOException(Announced.warning("no file is of a module that the device announces", missing).getFirst());
+        }
+        choice.implement(meant);
+        List<String> present = device.names().stream().filter(files::containsKey).toList();
+        choice.implement(choice.deviating(present));
+        // Devices do not announce each module whose identities they use.
+        Set<String> identities = new TreeSet<>(present);
+        identities.addAll(choice.needed());
+        identities.addAll(ModuleChoice.matching("iana-*", files.keySet()));
+        choice.implementIdentities(identities);
+        warnings.addAll(Announced.warning("the files lack modules of the device", missing));
+        return new BuiltModelDto(entry(), warnings);
+    }
+
+    private List<ModuleLinks> read(String name) throws IOException {
+        List<Copy> all = new ArrayList<>();
+        for (YangFile file : files.getOrDefault(name, List.of())) {
+            String text = file.text();
+            charactersRead += text.length();
+            if (charactersRead > READ_CHARACTERS_MAX) {
+                throw new IOException("the files have more than 1 GiB of YANG; use only the folder of one release");
+            }
+            all.add(new Copy(file, new ModuleLinks(text)));
+        }
+        all.sort(Comparator.<Copy, Boolean>comparing(copy -> isAnnounced(name, copy))
+                .thenComparingInt(copy -> Strings.commonPrefix(anchor, copy.file().path()).lastIndexOf('/'))
+                .thenComparing(copy -> copy.links().revision())
+                .reversed()
+                .thenComparing(copy -> copy.file().path()));
+        copies.put(name, all);
+        if (all.stream().filter(copy -> isAnnounced(name, copy)).count() == 1) {
+            anchor = all.getFirst().file().path();
+        }
+        return all.stream().limit(1).map(Copy::links).toList();
+    }
+
+    private boolean isAnnounced(String name, Copy copy) {
+        return device.has(name, copy.links().version(), copy.links().revision());
+    }
+
+    private ObjectNode entry() throws IOException {
+        Set<String> importedRevisions = new HashSet<>();
+        choice.needed().forEach(name -> copiesOf(name).stream()
+                .limit(1)
+                .forEach(copy -> importedRevisions.addAll(copy.links().neededRevisions())));
+        ObjectNode model = Json.object();
+        List<String> differing = new ArrayList<>();
+        long characters = 0;
+        for (String name : new TreeSet<>(choice.needed())) {
+            Set<String> taken = new HashSet<>();
+            for (Copy copy : copiesOf(name)) {
+                boolean isFirst = taken.isEmpty();
+                String revision = copy.links().revision();
+                String stem = name + (revision.matches("\\d{4}-\\d\\d-\\d\\d") ? "@" + revision : "");
+                if ((!isFirst && !importedRevisions.contains(stem)) || !taken.add(stem)) {
+                    continue;
+                }
+                String text = copy.file().text();
+                characters += text.length();
+                if (characters > bounds.charactersMax()) {
+                    throw new IOException("the modules have more than " + bounds.charactersMax() + " characters" + FEWER);
+                }
+                model.withArrayProperty("source")
+                        .addObject()
+                        .put("file-name", stem + YangFile.ENDING)
+                        .put("text", text)
+                        .put("implemented", isFirst && choice.implemented().contains(name));
+                if (text.indexOf('\uFFFD') >= 0) {
+                    warnings.add(copy.file().path() + " has bytes that are not UTF-8; they are replaced");
+                }
+                if (isFirst && device.names().contains(name) && !isAnnounced(name, copy)) {
+                    differing.add(device.difference(name, copy.links().version()));
+                }
+            }
+        }
+        warnings.addAll(Announced.warning("the files have other revisions", differing));
+        model.putArray("quirk").add(Quirk.LENIENT.text());
+        return model;
+    }
+
+    private List<Copy> copiesOf(String name) {
+        return copies.getOrDefault(name, List.of());
+    }
+}

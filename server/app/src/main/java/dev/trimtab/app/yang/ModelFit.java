@@ -1,0 +1,81 @@
+package dev.trimtab.app.yang;
+
+import dev.trimtab.contract.credentials.FittingModelDto;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.document.yang.ModuleChoice;
+import dev.trimtab.document.yang.ModuleLinks;
+import dev.trimtab.engine.schema.ModuleInfo;
+import dev.trimtab.engine.validation.ServedModel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares a model with a device. It fits if the device announces each of its modules that has nodes. No model is loaded for that. */
+record ModelFit(ServedModel model, Announced device) {
+
+    /** Of those that fit, it has most modules in the device's versions, then most at all, then the newest version. */
+    static Optional<FittingModelDto> best(Models models, Announced device) {
+        return models.all().stream()
+                .filter(model -> !model.equals(models.system()))
+                .map(model -> new ModelFit(model, device))
+                .filter(fit -> !fit.shared().isEmpty())
+                .sorted(Comparator.<ModelFit>comparingInt(fit -> fit.shared().size() - fit.differing().size())
+                        .thenComparingInt(fit -> fit.shared().size())
+                        .thenComparing(fit -> fit.model.id(), Models.ORDER)
+                        .reversed())
+                .filter(ModelFit::fits)
+                .findFirst()
+                .map(ModelFit::dto);
+    }
+
+    private List<ModuleInfo> shared() {
+        return model.outline().modules().stream()
+                .filter(module -> device.names().contains(module.name()))
+                .toList();
+    }
+
+    private List<String> differing() {
+        return shared().stream()
+                .filter(module -> !device.has(module.name(), module.version(), module.revision()))
+                .map(module -> device.difference(module.name(), module.version()))
+                .toList();
+    }
+
+    private boolean fits() {
+        var choice = new ModuleChoice(name -> model.description().sources().stream()
+                .filter(source -> YangFile.module(source.fileName()).equals(name))
+                .map(source -> new ModuleLinks(source.text()))
+                .toList());
+        return model.outline().modules().stream()
+                        .noneMatch(module -> !device.names().contains(module.name()) && hasNodes(choice, module))
+                && shared().stream().anyMatch(module -> hasNodes(choice, module));
+    }
+
+    private static boolean hasNodes(ModuleChoice choice, ModuleInfo module) {
+        try {
+            return choice.hasNodes(module.name());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private FittingModelDto dto() {
+        Set<String> own = model.description().sources().stream()
+                .map(source -> YangFile.module(source.fileName()))
+                .collect(Collectors.toSet());
+        List<String> lacking =
+                device.names().stream().filter(name -> !own.contains(name)).toList();
+        return new FittingModelDto(
+                model.id().name(),
+                model.id().version(),
+                Stream.concat(
+                                Announced.warning("the model lacks modules of the device", lacking).stream(),
+                                Announced.warning("the model has other revisions", differing()).stream())
+                        .toList());
+    }
+}

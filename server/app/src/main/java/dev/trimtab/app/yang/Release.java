@@ -1,0 +1,100 @@
+package dev.trimtab.app.yang;
+
+import dev.trimtab.adapter.git.Snapshots;
+import dev.trimtab.document.yang.ModuleLinks;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The YANG files of one release in a repository: a tag, or a folder of a branch.
+ *
+ * @param folder empty for the whole repository
+ * @param files the id of each file's content, by its path
+ */
+record Release(String ref, String folder, Map<String, String> files) {
+    /** Only these many modules are downloaded from each release to compare it with the device. */
+    private static final int SAMPLE = 40;
+
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** @param folders matches the folder of a release; empty if each ref is one */
+    static List<Release> in(Map<String, Map<String, String>> refs, String folders) {
+        Pattern prefix = Pattern.compile(folders.isEmpty() ? "()" : "(" + folders + ")/");
+        List<Release> releases = new ArrayList<>();
+        refs.forEach((ref, files) -> {
+            Map<String, Map<String, String>> byFolder = new HashMap<>();
+            files.forEach((path, id) -> {
+                Matcher folder = prefix.matcher(path);
+                if (folder.lookingAt()) {
+                    byFolder.computeIfAbsent(folder.group(1), _ -> new TreeMap<>()).put(path, id);
+                }
+            });
+            byFolder.forEach((folder, own) -> releases.add(new Release(ref, folder, own)));
+        });
+        return releases;
+    }
+
+    /** Capabilities do not name the device's release. This returns the newest of those with most modules in the device's versions. */
+    static Release best(List<Release> releases, Announced device, Snapshots repository) throws IOException {
+        if (releases.size() == 1) {
+            return releases.getFirst();
+        }
+        List<String> names = List.copyOf(device.names());
+        Set<String> sample = IntStream.range(0, SAMPLE)
+                .mapToObj(i -> names.get(i * names.size() / SAMPLE))
+                .collect(Collectors.toSet());
+        Map<String, String> modules = new HashMap<>();
+        releases.forEach(release -> release.files.forEach((path, id) -> {
+            if (sample.contains(YangFile.module(path))) {
+                modules.put(id, YangFile.module(path));
+            }
+        }));
+        repository.fetch(modules.keySet());
+        Set<String> fitting = new HashSet<>();
+        for (Map.Entry<String, String> file : modules.entrySet()) {
+            var links = new ModuleLinks(new YangFile(file.getValue(), () -> repository.open(file.getKey())).text());
+            if (device.has(file.getValue(), links.version(), links.revision())) {
+                fitting.add(file.getKey());
+            }
+        }
+        return releases.stream()
+                .max(Comparator.<Release>comparingLong(release -> release.count(fitting, modules))
+                        .thenComparingLong(release -> release.count(modules.keySet(), modules))
+                        .thenComparing(release -> release.ref.startsWith("refs/tags/"))
+                        .thenComparing(Release::sortKey))
+                .orElseThrow();
+    }
+
+    private long count(Set<String> ids, Map<String, String> modules) {
+        return files.values().stream().filter(ids::contains).map(modules::get).distinct().count();
+    }
+
+    /** Puts 24.10 after 24.7. */
+    private String sortKey() {
+        return NUMBER.matcher(ref + "/" + folder)
+                .replaceAll(number -> "0".repeat(Math.max(0, 10 - number.group().length())) + number.group());
+    }
+
+    List<YangFile> download(Snapshots repository) throws IOException {
+        repository.fetch(files.values());
+        return files.entrySet().stream()
+                .map(file -> new YangFile(file.getKey(), () -> repository.open(file.getValue())))
+                .toList();
+    }
+
+    String describe() {
+        return ref.replaceFirst("^refs/tags/", "tag ").replaceFirst("^refs/heads/", "branch ").replaceFirst("^HEAD$", "default branch")
+                + (folder.isEmpty() ? "" : ", folder " + folder);
+    }
+}

@@ -1,0 +1,328 @@
+package dev.trimtab.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.device.SecuredDevice;
+import dev.trimtab.fixtures.device.SimulatedDevice;
+import dev.trimtab.fixtures.netconf.Vendor;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.YangSource;
+import dev.trimtab.proto.gnmi.CapabilityResponse;
+import dev.trimtab.proto.gnmi.Encoding;
+import dev.trimtab.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code import} from an address and a login. The server lists only this test's own repositories. */
+@Needs(onPath = "git")
+class FirstImportTest {
+    private static final String TYPES = "module box-types { namespace urn:types; prefix t; typedef size { type uint16; } }";
+    private static final String OTHER = "module other { namespace urn:other; prefix o; container other { leaf a { type string; } } }";
+    private static final String ARISTA = "module arista-box { namespace urn:arista; prefix a; revision %s; }";
+
+    @TempDir
+    private static Path folder;
+
+    private static YangForge forge;
+    private static AcmeServer server;
+    private static Clients clients;
+    private static Program trimtab;
+    private static SimulatedDevice inside;
+    private static Path yang;
+
+    @SuppressWarnings("NullAway.Init")
+    private SecuredDevice device;
+
+    private static String box(String version) {
+        return """
+                module openconfig-box { namespace urn:box; prefix b; import box-types { prefix t; } revision 2020-01-01;
+                  extension openconfig-version { argument semver; } b:openconfig-version "%s";
+                  container ports { list port { key name; leaf name { type string; } leaf mtu { type t:size; } } } }""".formatted(version);
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        forge = new YangForge(folder.resolve("forge"));
+        byte[] noise = new byte[2 << 20];
+        new Random(1).nextBytes(noise);
+        String large = Base64.getEncoder().encodeToString(noise);
+        for (String version : List.of("1.0.0", "2.0.0", "3.0.0")) {
+            forge.release("openconfig/public", "v" + version, Map.of(
+                    "models/openconfig-box.yang", box(version), "types/box-types.yang", TYPES, "models/other.yang", OTHER, "manual.pdf", large));
+        }
+        forge.git("openconfig/public", "config", "uploadpack.allowFilter", "true");
+        forge.release("aristanetworks/yang", "all", Map.of(
+                "EOS-4.9/arista-box.yang", ARISTA.formatted("2021-01-01"),
+                "EOS-4.10/arista-box.yang", ARISTA.formatted("2021-01-01"),
+                "EOS-4.11/arista-box.yang", ARISTA.formatted("2022-01-01")));
+        forge.release("large", "v1", Map.of("openconfig-box.yang", large));
+        String listed = Stream.of("openconfig/public", "aristanetworks/yang", "large", "moved/large")
+                .map(forge::url)
+                .collect(Collectors.joining(", "));
+        server = AcmeServer.startEmpty(folder.resolve("server"), Map.of(
+                "yang-repositories", listed, "yang-repository-authorities", forge.authority().toString(), "yang-download-mebibytes", "1"));
+        clients = server.clients();
+        trimtab = Program.trimtab().in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
+        succeeds(trimtab.runWithInput(server.password() + "\n", "login", "--server", server.restUrl(), "--user", "admin"));
+        inside = SimulatedDevice.start(
+                LoadedModel.load(new ModelDescription(new ModelId("box", "1.0.0"), "", List.of(
+                        new YangSource("openconfig-box.yang", box("2.0.0"), true), new YangSource("box-types.yang", TYPES, false)))),
+                0);
+        Stream.of("r1", "r2").forEach(name -> inside.configure(name, "/ports/port[name=eth0]", "{\"mtu\": 1400}"));
+        yang = forge.path("openconfig/public");
+    }
+
+    @BeforeEach
+    void startDevice() throws IOException {
+        device = new SecuredDevice(inside);
+    }
+
+    @AfterEach
+    void removeAll() {
+        stored().forEach(path -> assertThat(clients.rest("DELETE", "/api/v1/targets/system/data?path=" + path, "", "").status()).isLessThan(300));
+        device.close();
+    }
+
+    @AfterAll
+    static void stop() {
+        clients.close();
+        server.close();
+        inside.close();
+        forge.close();
+    }
+
+    /** The paths of all targets, credentials and added models. */
+    private static List<String> stored() {
+        JsonNode system = clients.rest("GET", "/api/v1/targets/system/data?content=config&path=/system", "", "").body();
+        return Stream.of("target", "credential", "model")
+                .flatMap(list -> system.at("/" + list + "s/" + list).valueStream()
+                        .map(one -> "/system/" + list + "s/" + list + "%5Bname=" + one.path("name").asText() + "%5D"
+                                + (list.equals("model") ? "%5Bversion=1.0.0%5D" : "")))
+                .toList();
+    }
+
+    private static String succeeds(Program.Outcome outcome) {
+        assertThat(outcome.exit()).as(outcome.text()).isZero();
+        return outcome.text();
+    }
+
+    private static Program.Outcome run(String input, String words) {
+        return trimtab.runWithInput(input, words.split(" ", -1));
+    }
+
+    private Program.Outcome imports(String input, String words) {
+        return run(input, "import " + words + " --address 127.0.0.1 --port " + device.port());
+    }
+
+    private Program.Outcome logsIn(String words) {
+        return imports("secret\n", words + " --username noc --fingerprint " + device.fingerprint());
+    }
+
+    private static JsonNode connection(String target) {
+        return clients.rest("GET", "/api/v1/targets/" + target, "", "").body().path("connection");
+    }
+
+    /** Each module is a name and a version. */
+    private void announce(Encoding encoding, String... modules) {
+        var answer = CapabilityResponse.newBuilder().addSupportedEncodings(encoding);
+        for (String module : modules) {
+            answer.addSupportedModelsBuilder().setName(module.split(" ", -1)[0]).setVersion(module.split(" ", -1)[1]);
+        }
+        device.announce(answer.build());
+    }
+
+    @Test
+    void addressAndLoginLeadToAnObservedRouterAndTheNextOneSharesItsModel() {
+        int sets = inside.sets();
+        announce(Encoding.JSON_IETF, "openconfig-box 2.0.0");
+
+        String first = succeeds(imports("y\nsecret\ny\n", "r1 --username noc"));
+
+        assertThat(first)
+                .contains("O=Example Networks", device.fingerprint(), "profile standard, encoding json-ietf", "model r1/1.0.0 added")
+                .contains("Download its YANG from " + forge.url("openconfig/public"), "tag v2.0.0", "it is observed")
+                .doesNotContain("warning", "secret");
+        assertThat(succeeds(run("", "get -t r1 /ports"))).contains("1400");
+        assertThat(succeeds(run("", "targets r1"))).containsPattern("profile +standard").containsPattern("encoding +json-ietf");
+        assertThat(connection("r1").path("observe-only").asBoolean()).isTrue();
+        assertThat(succeeds(run("", "get -t system /system/models -o json"))).contains("box-types").doesNotContain("other.yang");
+
+        int requests = forge.requests.get();
+        assertThat(succeeds(imports("", "r2 --credentials r1"))).contains("model r1/1.0.0 fits");
+        assertThat(forge.requests).hasValue(requests);
+        assertThat(inside.sets()).isEqualTo(sets);
+    }
+
+    @Test
+    void nothingIsSentStoredOrDownloadedWithoutConsent() {
+        int requests = forge.requests.get();
+
+        assertThat(imports("secret\n", "r1 --username noc").err()).contains(device.fingerprint(), "was not accepted");
+        assertThat(imports("secret\n", "r1 --username noc --fingerprint " + "ab".repeat(32)).err()).contains("another fingerprint");
+        assertThat(device.passwords()).isZero();
+        assertThat(imports("y\nwrong\n", "r1 --username noc").err()).contains("refuses the login");
+        assertThat(logsIn("r1").err()).contains("nothing was downloaded", "--download");
+
+        assertThat(forge.requests).hasValue(requests);
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void pinIsForOneAddressAndAddingOneNeedsThePasswordAgain() throws IOException {
+        succeeds(logsIn("r1 --download --credentials site"));
+        try (var second = new SecuredDevice(inside)) {
+            String there = "import r2 --credentials site --address 127.0.0.1 --port " + second.port();
+            String pin = "credentials set site --tls-host 127.0.0.1:" + second.port() + " --fingerprint " + second.fingerprint();
+
+            assertThat(run("", there).err()).contains("or a pin for this address");
+            assertThat(run("", "import r2 --credentials site --address localhost --port " + device.port()).err()).contains("or a pin");
+            assertThat(run("secret\n", there + " --username noc").err()).contains("the credentials site exist");
+            assertThat(run("", pin).err()).contains("enter the login again");
+            assertThat(second.passwords()).isZero();
+
+            assertThat(succeeds(run("noc\nsecret\n", pin + " --ask username --ask password")))
+                    .contains("certificates kept: [127.0.0.1]:" + device.port(), "certificates added: [127.0.0.1]:" + second.port());
+            succeeds(run("", there));
+            assertThat(succeeds(run("noc\nsecret\n", "credentials set site --ask username --ask password --forget-host 127.0.0.1:" + second.port())))
+                    .contains("certificates dropped: [127.0.0.1]:" + second.port());
+        }
+    }
+
+    @Test
+    void anotherCertificateAtAPinnedAddressGetsNoPassword() throws IOException {
+        Path pins = Files.writeString(folder.resolve("pins"), "[127.0.0.1]:" + device.port() + " " + "ab".repeat(32));
+        succeeds(run("noc\nsecret\n", "credentials set lab --ask username --ask password known_certificates=" + pins));
+
+        assertThat(imports("", "r1 --credentials lab").err()).contains("another certificate than the pinned one");
+        assertThat(device.passwords()).isZero();
+        String wrong = "{\"files\": {\"known_certificates\": \"router1 abc\"}}";
+        assertThat(clients.rest("PUT", "/system/v1.0.x/system/system/credentials/credential/bad", wrong, "").body().toString())
+                .contains("has a line that is not");
+    }
+
+    @Test
+    void certificateThatIsItselfTheAuthorityNeedsNoName() throws Exception {
+        Path ca = Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder().encodeToString(device.certificate().getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        succeeds(run("noc\nsecret\n", "credentials set exact --ask username --ask password ca.crt=" + ca));
+
+        succeeds(imports("", "r1 --credentials exact --download"));
+    }
+
+    @Test
+    void folderNamesWhatIsMissingOrDiffersAndAnEqualModelIsNotAddedTwice() {
+        announce(Encoding.JSON, "urn:box:openconfig-box 2.0.0", "absent 2020-01-01");
+
+        assertThat(succeeds(logsIn("r1 --yang " + yang)))
+                .contains("encoding json", "lack modules of the device: absent", "openconfig-box (3.0.0, the device has 2.0.0)");
+        assertThat(connection("r1").path("encoding").asText()).isEqualTo("json");
+        assertThat(succeeds(logsIn("r2 --yang " + yang))).contains("model r1/1.0.0 has these modules already");
+    }
+
+    @Test
+    void commandLineReadsARepositoryThatTheServerDoesNotList() {
+        int requests = forge.requests.get();
+
+        assertThat(logsIn("r1 --yang " + yang.toUri() + " --yang-ref v9").err()).contains("git cannot read");
+        assertThat(logsIn("r1 --yang " + yang.toUri() + " --yang-folder types").err()).contains("no file is of a module");
+        assertThat(succeeds(logsIn("r1 --yang " + yang.toUri() + " --yang-ref v2.0.0"))).doesNotContain("warning");
+        assertThat(forge.requests).hasValue(requests);
+    }
+
+    @Test
+    void modelWithModulesThatTheDeviceLacksDoesNotFit() {
+        succeeds(run("", "models add --name more --version 1.0.0 " + yang));
+
+        assertThat(logsIn("r1").err()).contains("no model here fits");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            aristanetworks/yang | "profile": "eos"   | 200 | default branch, folder EOS-4.10
+            aristanetworks/yang | "folder": "EOS-4.11" | 200 | arista-box (2022-01-01, the device has 2021-01-01)
+            aristanetworks/yang | "folder": "EOS-5"  | 409 | has no .yang file in EOS-5
+            openconfig/public   | "ref": "v9"        | 409 | has no tag or branch v9
+            large               | "ref": "v1"        | 409 | exceeds its limit of 1 MiB
+            moved/large         | "ref": "v1"        | 409 | 302
+            unlisted            | "ref": "v1"        | 403 | does not list this repository
+            large               | "zip": ""          | 400 | either zip or repository
+            """)
+    void serverFetchesOnlyListedRepositoriesWithinItsLimit(String project, String more, int status, String said) {
+        Clients.Answer answer = clients.rest("POST", "/api/v1/gnmi/model", """
+                {"modules": [{"name": "arista-box", "version": "2021-01-01"}], "repository": "%s", %s}""".formatted(forge.url(project), more), "");
+
+        assertThat(answer.body().toString()).contains(said);
+        assertThat(answer.status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Cisco-IOS-XE-native 1      | profile ios-xe   | https://github.com/YangModels/yang, which the server's setting
+            urn:x:srl_nokia-system 1   | profile sr-linux | nokia/srlinux-yang-models, which the server's setting
+            unheard-of 1               | profile standard | name a folder, a zip or a Git repository
+            """)
+    void profileAndRepositoryFollowFromCapabilities(String module, String profile, String advice) {
+        announce(Encoding.JSON_IETF, module);
+
+        assertThat(logsIn("r1").text()).contains(profile, advice);
+    }
+
+    @Test
+    void failedImportRemovesOnlyWhatItAddedAndCanBeRepeated() {
+        assertThat(logsIn("r1 --download --path /absent").err())
+                .contains("target r1 removed again", "model r1/1.0.0 removed again", "credentials r1 removed again");
+        assertThat(stored()).isEmpty();
+
+        succeeds(logsIn("r1 --download"));
+        List<String> before = stored();
+        assertThat(logsIn("r1 --download").err()).contains("exists already");
+        assertThat(imports("", "r1 --model r1/1.0.0").err()).contains("exists already");
+        announce(Encoding.JSON, "arista-box 1");
+        assertThat(imports("", "r2 --model r1/1.0.0 --credentials r1 --path /absent").err())
+                .contains("Capabilities suggest --profile eos --set encoding=json", "target r2 removed again");
+        assertThat(stored()).isEqualTo(before);
+
+        String plain = "import r2 --address 127.0.0.1 --port " + inside.port();
+        assertThat(run("", plain).err()).contains("does not speak TLS", "--no-tls");
+        succeeds(run("", plain + " --no-tls --model r1/1.0.0 --dry-run --set drift-interval=60 --set read-back=false"));
+        assertThat(connection("r2").path("drift-interval").asInt()).isEqualTo(60);
+        assertThat(connection("r2").path("observe-only").asBoolean()).isFalse();
+    }
+
+    @Test
+    void netconfDeviceNeedsOnlyAnAddressAndALoginToo() throws IOException {
+        try (var router = new dev.trimtab.fixtures.netconf.SimulatedDevice(Vendor.STANDARD, Map.of("other", OTHER))) {
+            router.configure("<other><a>kept</a></other>");
+            String words = " --netconf --username netconf --address 127.0.0.1 --port " + router.port();
+
+            assertThat(run("y\nwrong\n", "import r1" + words).err()).contains("refuses the login");
+            assertThat(stored()).isEmpty();
+            assertThat(succeeds(run("y\nsecret\n", "import r1" + words))).contains("shows the host key", "model r1/1.0.0 added");
+            assertThat(succeeds(run("y\nsecret\n", "import r2" + words))).contains("model r1/1.0.0 has these modules already");
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> run("", "get -t r1 /other/a").out().contains("kept"));
+            assertThat(router.operations()).doesNotContain("edit-config");
+        }
+    }
+}
