@@ -180,7 +180,9 @@ it('pins the certificate of a gNMI router, builds its model, and repeats a faile
   await page.getByText('the model lacks modules of the device: trimtab-link').waitFor();
 
   await button(page, 'Build another model').click();
-  await page.route('**/gnmi/model', route => route.fulfill({ status: 409, json: { detail: `No ${route.request().postDataJSON().ref}` } }), { times: 1 });
+  await page.route('**/gnmi/model', route => route.fulfill({ status: 409, json: { detail: `No ${route.request().postDataJSON().ref}` } }), {
+    times: 1,
+  });
   await page.getByRole('combobox', { name: 'Repository' }).selectOption('https://git.invalid/yang');
   await page.getByLabel('Tag or branch').fill('v9');
   await button(page, 'Download').click();

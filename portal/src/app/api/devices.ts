@@ -68,10 +68,7 @@ export class Devices {
     });
   }
 
-  async model(
-    { address, port, proxy, credentials, profile }: NewDevice['connection'],
-    implement: string[],
-  ): Promise<BuiltModel> {
+  async model({ address, port, proxy, credentials, profile }: NewDevice['connection'], implement: string[]): Promise<BuiltModel> {
     const body = { address, port, proxy, credentials, profile, implement };
     return (await this.http.send<BuiltModel>('POST', url('/api/v1/netconf/model'), { body })).body;
   }

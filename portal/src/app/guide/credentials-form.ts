@@ -66,7 +66,17 @@ export class CredentialsForm {
   readonly done = output<Draft>();
   readonly cancelled = output();
 
-  protected readonly known = ['ca.crt', 'tls.crt', 'tls.key', 'username', 'kubeconfig', 'ssh-privatekey', KNOWN_HOSTS, KNOWN_CERTIFICATES, ...ONE_LINE];
+  protected readonly known = [
+    'ca.crt',
+    'tls.crt',
+    'tls.key',
+    'username',
+    'kubeconfig',
+    'ssh-privatekey',
+    KNOWN_HOSTS,
+    KNOWN_CERTIFICATES,
+    ...ONE_LINE,
+  ];
   private readonly draft = linkedSignal(() => this.first());
   protected readonly dropped = computed(() => {
     const { name, files } = this.draft();

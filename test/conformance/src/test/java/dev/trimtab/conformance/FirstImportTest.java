@@ -221,13 +221,34 @@ class FirstImportTest {
                 .contains("has a line that is not");
     }
 
-    @Test
-    void certificateThatIsItselfTheAuthorityNeedsNoName() throws Exception {
+    private void trustAuthority(String credentials) throws Exception {
         Path ca = Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n"
-                + Base64.getMimeEncoder().encodeToString(device.certificate().getEncoded()) + "\n-----END CERTIFICATE-----\n");
-        succeeds(run("noc\nsecret\n", "credentials set exact --ask username --ask password ca.crt=" + ca));
+                + Base64.getMimeEncoder().encodeToString(device.authority().getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        succeeds(run("noc\nsecret\n", "credentials set " + credentials + " --ask username --ask password ca.crt=" + ca));
+    }
 
+    @Test
+    void onlyACertificateThatIsItselfTheAuthorityNeedsNoName() throws Exception {
+        trustAuthority("exact");
         succeeds(imports("", "r1 --credentials exact --download"));
+
+        device.close();
+        device = new SecuredDevice(inside, "router.example");
+        trustAuthority("signed");
+        assertThat(imports("n\n", "r2").err()).containsPattern("names +router.example");
+        assertThat(imports("", "r2 --credentials exact").exit()).isEqualTo(1);
+        assertThat(imports("", "r2 --credentials signed").err()).contains("a certificate for another name");
+        assertThat(device.passwords()).isZero();
+        succeeds(imports("", "r2 --credentials signed --set tls-name=router.example"));
+    }
+
+    @Test
+    void connectionWithTheOriginOfOpenConfigGetsNoNativeModules() {
+        announce(Encoding.JSON_IETF, "srl_nokia-system 1", "openconfig-box 3.0.0");
+        assertThat(succeeds(logsIn("r1 --yang " + yang + " --set target-name=r1"))).contains("profile sr-linux").doesNotContain("srl_nokia");
+
+        announce(Encoding.JSON_IETF, "srl_nokia-system 1", "other 1");
+        assertThat(logsIn("r2 --yang " + yang + " --set target-name=r2").text()).contains("lack modules of the device: srl_nokia-system");
     }
 
     @Test
