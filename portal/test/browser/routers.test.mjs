@@ -212,6 +212,21 @@ it('pins the certificate of a gNMI router, builds its model, and repeats a faile
   await page.getByRole('region', { name: 'Device' }).getByText('json-ietf').waitFor();
   await look(portal, page, 'routers profile');
 
+  await secured.configure('east', '/system', { hostname: 'far-east' });
+  await page.goto(`${portal.url}/portal/add-routers`);
+  await page.getByLabel('gNMI', { exact: true }).check();
+  await page.getByLabel('Name', { exact: true }).fill('east');
+  await page.getByLabel('Address', { exact: true }).fill(`localhost:${secured.at}`);
+  await page.getByRole('combobox', { name: 'Login' }).selectOption('west');
+  await page.getByText('These credentials lack the certificate of east').waitFor();
+  await page.getByLabel('User', { exact: true }).fill('noc');
+  await page.getByLabel('Password').fill('secret');
+  for (const name of ['Connect', 'Accept the certificate and connect', 'Add router']) await button(page, name).click();
+  await page.getByText('1 of 1 imported').waitFor();
+  const east = await portal.request('GET', '/api/v1/targets/east');
+  assert.deepEqual([east.model, east.connection.credentials], ['west', 'west']);
+  await portal.request('DELETE', '/api/v1/targets/east');
+
   await page.goto(`${portal.url}/portal/credentials`);
   await button(page, 'Replace west').click();
   assert.match(await page.getByLabel('Content of known_certificates').inputValue(), new RegExp(`:${secured.at} SHA256:`));

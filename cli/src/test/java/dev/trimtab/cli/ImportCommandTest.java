@@ -58,6 +58,46 @@ class ImportCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            409 | {"detail": "refused"}                  | true
+            409 | {"detail": "waits", "approval": "a-1"} | false
+            504 | {"detail": "not known"}                | false
+            """)
+    void newTargetStaysIfItsImportMayStillBeCommitted(int status, String problem, boolean isRemoved) throws IOException {
+        try (var server = new ScriptedServer()
+                .answer("POST /api/v1/targets", 201, "{}")
+                .answer("GET /api/v1/targets/edge/import", 200, "{}")
+                .answer("POST /api/v1/targets/edge/import", status, problem)
+                .answer("POST /api/v1/transactions", 200, "{}")) {
+            CommandRun run = server.run(folder, "import edge --address 127.0.0.1 --netconf --model m/1.0.0");
+
+            assertThat(run.code()).isNotEqualTo(ExitCode.OK);
+            assertThat(run.err().contains("target edge removed again")).isEqualTo(isRemoved);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --username noc                           | need --address
+            --address a --model m/1.0.0 --download   | cannot build one
+            --address a --netconf --yang .           | gives its own YANG
+            --address a --no-tls --username noc      | no login is sent
+            --address a --yang absent                | there is no folder or file absent
+            --address a --yang . --yang-ref v1       | needs the URL of a repository
+            --address a --set tls=false              | has an option of its own
+            --address a --set exclusive=true         | after the import
+            --address a --set encoding               | KEY=VALUE
+            """)
+    void optionsThatCannotWorkAreRefused(String options, String said) throws IOException {
+        try (var server = new ScriptedServer()) {
+            CommandRun run = server.run(folder, "import edge " + options);
+
+            assertThat(run.err()).contains(said);
+            assertThat(run.code()).isEqualTo(ExitCode.USAGE);
+        }
+    }
+
     @Test
     void importNamesTheNewTargetAndPrintsWarnings() throws IOException {
         try (var server = new ScriptedServer()) {

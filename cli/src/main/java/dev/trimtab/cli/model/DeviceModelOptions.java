@@ -99,7 +99,7 @@ public final class DeviceModelOptions extends Arguments {
         built.warnings().forEach(warning -> terminal.warn(Plain.of(warning)));
         boolean isChosenByServer = built.release() != null && ref.get().isEmpty() && !downloads.get();
         if (isChosenByServer && terminal.isInteractive() && !terminal.agrees("That release fits best. Use it?")) {
-            throw new WrongInputException("name the release with --yang-ref or --yang-folder; nothing was stored");
+            throw RefusedException.of(409, "name the release with --yang-ref or --yang-folder; nothing was stored");
         }
         return (ObjectNode) built.model();
     }
@@ -116,7 +116,7 @@ public final class DeviceModelOptions extends Arguments {
                     + ", which the server's setting yang-repositories does not list; " + others);
         }
         if (!downloads.get() && !terminal.agrees(Plain.line("{}. Download its YANG from {}?", needed, repository))) {
-            throw new WrongInputException("nothing was downloaded or stored. Agree with --download, or " + others);
+            throw RefusedException.of(409, "nothing was downloaded or stored. Agree with --download, or " + others);
         }
         return repository;
     }

@@ -23,8 +23,11 @@ final class BackendState {
         var facts = new Table("", "");
         fact(facts, "target", target.name());
         fact(facts, "model", target.model() + " " + target.version());
-        fact(facts, "profile", answer.at("/connection/profile").asText());
-        fact(facts, "encoding", answer.at("/connection/encoding").asText());
+        String profile = answer.at("/connection/profile").asText();
+        String encoding = answer.at("/connection/encoding").asText();
+        // The default says nothing of an adapter, or of a NETCONF device whose profile is detected.
+        fact(facts, "profile", profile.equals("standard") && encoding.isEmpty() ? "" : profile);
+        fact(facts, "encoding", encoding);
         fact(facts, "revision", target.revision());
         fact(facts, "connection", state.connection());
         fact(facts, "sync", sync(state.syncOr(""), state.partlyInEffectOr(false)));

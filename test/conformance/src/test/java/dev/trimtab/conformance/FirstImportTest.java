@@ -272,6 +272,23 @@ class FirstImportTest {
     }
 
     @Test
+    void moduleThatAnAnnouncedOneAugmentsIsTakenWithItsIdentitiesAndStillFits(@TempDir Path own) throws IOException {
+        Files.writeString(own.resolve("openconfig-box.yang"), box("2.0.0"));
+        Files.writeString(own.resolve("box-types.yang"), TYPES);
+        Files.writeString(own.resolve("addon.yang"), """
+                module addon { namespace urn:addon; prefix a; import openconfig-box { prefix b; } identity kind;
+                  augment /b:ports/b:port { leaf kind { type identityref { base kind; } } } }""");
+        Files.writeString(own.resolve("iana-kinds.yang"),
+                "module iana-kinds { namespace urn:kinds; prefix k; import addon { prefix a; } identity fibre { base a:kind; } }");
+        announce(Encoding.JSON_IETF, "addon 1");
+
+        succeeds(logsIn("r1 --yang " + own));
+
+        assertThat(succeeds(run("", "models show r1 1.0.0"))).contains("openconfig-box", "iana-kinds");
+        assertThat(succeeds(logsIn("r2"))).contains("model r1/1.0.0 fits");
+    }
+
+    @Test
     void modelWithModulesThatTheDeviceLacksDoesNotFit() {
         succeeds(run("", "models add --name more --version 1.0.0 " + yang));
 

@@ -63,10 +63,12 @@ final class ModelAssembly {
         choice.implement(meant);
         List<String> present = device.names().stream().filter(files::containsKey).toList();
         choice.implement(choice.deviating(present));
-        // Devices do not announce each module whose identities they use.
         Set<String> identities = new TreeSet<>(present);
-        identities.addAll(choice.needed());
-        identities.addAll(ModuleChoice.matching("iana-*", files.keySet()));
+        // A device without any of IANA's modules probably announces no module of identities.
+        if (ModuleChoice.matching("iana-*", device.names()).isEmpty()) {
+            identities.addAll(choice.needed());
+            identities.addAll(ModuleChoice.matching("iana-*", files.keySet()));
+        }
         choice.implementIdentities(identities);
         warnings.addAll(Announced.warning("the files lack modules of the device", missing));
         return new BuiltModelDto(entry(), warnings);

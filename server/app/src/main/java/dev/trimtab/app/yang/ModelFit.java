@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares a model with a device. It fits if the device announces each of its modules that has nodes. No model is loaded for that. */
+/**
+ * Compares a model with a device, and does not load it. It fits if each of its modules with nodes is announced, or is one that an announced
+ * module augments or refers to.
+ */
 record ModelFit(ServedModel model, Announced device) {
 
     /** Of those that fit, it has most modules in the device's versions, then most at all, then the newest version. */
@@ -51,14 +54,18 @@ record ModelFit(ServedModel model, Announced device) {
                 .filter(source -> YangFile.module(source.fileName()).equals(name))
                 .map(source -> new ModuleLinks(source.text()))
                 .toList());
-        return model.outline().modules().stream()
-                        .noneMatch(module -> !device.names().contains(module.name()) && hasNodes(choice, module))
-                && shared().stream().anyMatch(module -> hasNodes(choice, module));
-    }
-
-    private static boolean hasNodes(ModuleChoice choice, ModuleInfo module) {
         try {
-            return choice.hasNodes(module.name());
+            choice.implement(shared().stream().map(ModuleInfo::name).toList());
+            boolean sharesNodes = false;
+            for (ModuleInfo module : model.outline().modules()) {
+                if (choice.hasNodes(module.name())) {
+                    if (!choice.implemented().contains(module.name())) {
+                        return false;
+                    }
+                    sharesNodes = true;
+                }
+            }
+            return sharesNodes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
