@@ -64,7 +64,8 @@ class ImportCommandTest {
             409 | {"detail": "waits", "approval": "a-1"} | false
             504 | {"detail": "not known"}                | false
             """)
-    void newTargetStaysIfItsImportMayStillBeCommitted(int status, String problem, boolean isRemoved) throws IOException {
+    void newTargetStaysIfItsImportMayStillBeCommitted(int status, String problem, boolean isRemoved)
+            throws IOException {
         try (var server = new ScriptedServer()
                 .answer("POST /api/v1/targets", 201, "{}")
                 .answer("GET /api/v1/targets/edge/import", 200, "{}")

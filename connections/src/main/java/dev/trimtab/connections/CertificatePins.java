@@ -37,7 +37,8 @@ public record CertificatePins(String text) {
     /** Returns the digits that {@code openssl x509 -fingerprint -sha256} prints, after {@code SHA256:}. */
     public static String fingerprint(X509Certificate certificate) {
         try {
-            return "SHA256:" + PAIRS.formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+            return "SHA256:"
+                    + PAIRS.formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a certificate cannot be hashed", e);
         }
@@ -45,7 +46,8 @@ public record CertificatePins(String text) {
 
     /** Reads a fingerprint in either case, with or without its prefix and its colons. Returns empty for any other text. */
     public static Optional<String> fingerprint(String typed) {
-        String digits = typed.strip().replaceFirst("(?i)^sha256(:| fingerprint=)", "").replace(":", "");
+        String digits =
+                typed.strip().replaceFirst("(?i)^sha256(:| fingerprint=)", "").replace(":", "");
         return digits.matches("\\p{XDigit}{64}")
                 ? Optional.of("SHA256:" + PAIRS.formatHex(HexFormat.of().parseHex(digits)))
                 : Optional.empty();

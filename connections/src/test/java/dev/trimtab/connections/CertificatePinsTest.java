@@ -11,7 +11,8 @@ class CertificatePinsTest {
 
     @Test
     void pinIsForOneAddressPortAndProxy() {
-        var pins = new CertificatePins("# lab\r\n[via-north@R1]:9339  sha256 Fingerprint=" + DIGITS + "\r\n\n[::1]:93 " + "ab".repeat(32));
+        var pins = new CertificatePins(
+                "# lab\r\n[via-north@R1]:9339  sha256 Fingerprint=" + DIGITS + "\r\n\n[::1]:93 " + "ab".repeat(32));
 
         assertThat(pins.isValid()).isTrue();
         assertThat(pins.at(CertificatePins.place("r1", 9339, "north"))).containsExactly("SHA256:" + DIGITS);
@@ -22,7 +23,8 @@ class CertificatePinsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a password", "r1:9339 %s", "[r1] %s", "[r1]:9339", "[r1]:9339 %s:AB", "[r1]:9339 %s secret"})
+    @ValueSource(
+            strings = {"a password", "r1:9339 %s", "[r1] %s", "[r1]:9339", "[r1]:9339 %s:AB", "[r1]:9339 %s secret"})
     void otherTextIsNeitherValidNorShown(String line) {
         var pins = new CertificatePins(line.replace("%s", DIGITS));
 

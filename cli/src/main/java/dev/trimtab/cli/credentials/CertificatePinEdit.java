@@ -41,10 +41,12 @@ final class CertificatePinEdit {
     boolean forget(String host) {
         if (host.startsWith("SHA256:") || host.startsWith("[via-")) {
             String fingerprint = CertificatePins.fingerprint(host).orElse("");
-            return pins.removeIf(pin -> pin.place().equalsIgnoreCase(host) || pin.fingerprint().equals(fingerprint));
+            return pins.removeIf(pin ->
+                    pin.place().equalsIgnoreCase(host) || pin.fingerprint().equals(fingerprint));
         }
         DeviceAddress device = DeviceAddress.parse(host);
-        String place = CertificatePins.place(device.host(), requireNonNullElse(device.port(), DeviceAddress.GNMI_PORT), device.proxy());
+        String place = CertificatePins.place(
+                device.host(), requireNonNullElse(device.port(), DeviceAddress.GNMI_PORT), device.proxy());
         return pins.removeIf(pin -> pin.place().equals(place));
     }
 

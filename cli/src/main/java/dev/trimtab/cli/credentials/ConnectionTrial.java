@@ -18,7 +18,8 @@ public record ConnectionTrial(ApiClient api, String target, ObjectNode connectio
 
     /** An operation on the entry {@code name} in the list of {@code system} that has each {@code credential} or {@code target}. */
     public static OperationDto onEntry(String operation, String list, String name) {
-        return new OperationDto(operation, "/system/" + list + "s/" + list + "[name=" + name + "]").withTarget("system");
+        return new OperationDto(operation, "/system/" + list + "s/" + list + "[name=" + name + "]")
+                .withTarget("system");
     }
 
     /** @param before what is tried out with it, such as new credentials */
@@ -30,7 +31,9 @@ public record ConnectionTrial(ApiClient api, String target, ObjectNode connectio
         ObjectNode entry = Json.object().put("model", any.name()).put("version", any.version());
         OperationDto create = onEntry("create", "target", target).withValue(entry.set("connection", connection));
         ObjectNode body = Json.object();
-        Stream.concat(before.stream(), Stream.of(create)).map(OperationDto::toJson).forEach(body.putArray("operations")::add);
+        Stream.concat(before.stream(), Stream.of(create))
+                .map(OperationDto::toJson)
+                .forEach(body.putArray("operations")::add);
         ConnectionOutcomeDto outcome = Call.of(CredentialsApi.TEST_CONNECTION, target)
                 .query("protocol", "gnmi") // a backend is tested in its own protocol
                 .rawBody(body)

@@ -127,7 +127,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
         }
     }
 
-    private void editPins(ApiClient api, HostKeyEdit keys, CertificatePinEdit certificates, ObjectNode files) throws IOException {
+    private void editPins(ApiClient api, HostKeyEdit keys, CertificatePinEdit certificates, ObjectNode files)
+            throws IOException {
         if (files.has(KNOWN_HOSTS)) {
             keys.replaceAll(files.remove(KNOWN_HOSTS).asText());
         }
@@ -169,7 +170,9 @@ final class CredentialsSetCommand implements Callable<Integer> {
         }
         if (files.isEmpty()) {
             throw new WrongInputException("name at least one file, a folder with files, or --ask FILE"
-                    + (hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty() ? "" : "; to change host keys or certificates, enter the login again"));
+                    + (hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty()
+                            ? ""
+                            : "; to change host keys or certificates, enter the login again"));
         }
         return files;
     }

@@ -51,22 +51,28 @@ public record PinQuestions(ApiClient api, Terminal terminal, List<String> finger
         if (device.proxy() != null) {
             connection.put("proxy", device.proxy());
         }
-        ConnectionOutcomeDto outcome = new ConnectionTrial(api, "device-" + UUID.randomUUID(), connection).run(List.of());
+        ConnectionOutcomeDto outcome =
+                new ConnectionTrial(api, "device-" + UUID.randomUUID(), connection).run(List.of());
         ShownCertificateDto shown = outcome.certificate();
         if (shown == null) {
-            throw RefusedException.of(409, outcome.message().replace("set connection/tls to false", "import it with --no-tls"));
+            throw RefusedException.of(
+                    409, outcome.message().replace("set connection/tls to false", "import it with --no-tls"));
         }
         List.of(
                         Plain.line("{} shows this certificate:", host),
                         Plain.line("  subject      {}", shown.subject()),
-                        Plain.line("  names        {}", shown.names().isEmpty() ? "none" : String.join(", ", shown.names())),
+                        Plain.line(
+                                "  names        {}",
+                                shown.names().isEmpty() ? "none" : String.join(", ", shown.names())),
                         Plain.line("  issuer       {}", shown.issuer()),
                         Plain.line("  expires      {}", shown.expires()),
                         Plain.line("  fingerprint  {}", shown.fingerprint()))
                 .forEach(terminal.err()::println);
         boolean isAccepted = fingerprints.isEmpty()
                 ? terminal.agrees("Is it the device's?")
-                : fingerprints.stream().flatMap(one -> CertificatePins.fingerprint(one).stream()).anyMatch(shown.fingerprint()::equals);
+                : fingerprints.stream()
+                        .flatMap(one -> CertificatePins.fingerprint(one).stream())
+                        .anyMatch(shown.fingerprint()::equals);
         if (!isAccepted) {
             throw new WrongInputException((fingerprints.isEmpty()
                             ? "the certificate was not accepted; a script accepts it with --fingerprint"

@@ -29,14 +29,17 @@ public final class DeviceModelOptions extends Arguments {
 
     private final Terminal terminal;
 
-    private final Supplier<String> source =
-            option("--yang SOURCE", "without --model: a folder, a zip or the URL of a Git repository with a gNMI device's YANG");
+    private final Supplier<String> source = option(
+            "--yang SOURCE",
+            "without --model: a folder, a zip or the URL of a Git repository with a gNMI device's YANG");
     private final Supplier<String> ref = option("--yang-ref TEXT", "the tag or branch of that repository");
     private final Supplier<String> folder = option("--yang-folder FOLDER", "only this folder of it");
-    private final Supplier<Boolean> downloads =
-            flag("--download", "fetches the YANG from where the device's vendor or OpenConfig publishes it, and does not ask");
+    private final Supplier<Boolean> downloads = flag(
+            "--download",
+            "fetches the YANG from where the device's vendor or OpenConfig publishes it, and does not ask");
     private final Supplier<List<String>> implemented = repeatedOption(
-            "--implement MODULE", "without --model: only this module of the device, with what it needs; 'openconfig-*' matches several");
+            "--implement MODULE",
+            "without --model: only this module of the device, with what it needs; 'openconfig-*' matches several");
 
     public DeviceModelOptions(Terminal terminal) {
         this.terminal = terminal;
@@ -70,20 +73,25 @@ public final class DeviceModelOptions extends Arguments {
             throw new WrongInputException("--yang: there is no folder or file " + source.get());
         }
         if (isLocal && !ref.get().isEmpty()) {
-            throw new WrongInputException("--yang-ref needs the URL of a repository; for one on this machine, write file:///PATH");
+            throw new WrongInputException(
+                    "--yang-ref needs the URL of a repository; for one on this machine, write file:///PATH");
         }
     }
 
     /** Has the server fetch it from a NETCONF device. */
     public ObjectNode fetch(ApiClient api, DeviceAddress device, String credentials, @Nullable String profile) {
         return ModelsAddCommand.fetch(
-                api, new DeviceModelRequestDto(device.host(), device.port(), credentials, profile, modules(), null, device.proxy()), terminal);
+                api,
+                new DeviceModelRequestDto(
+                        device.host(), device.port(), credentials, profile, modules(), null, device.proxy()),
+                terminal);
     }
 
     /** Has the server build it for a gNMI device. */
     public ObjectNode build(ApiClient api, DeviceAdviceDto device) throws IOException, InterruptedException {
         if (device.modules().isEmpty()) {
-            throw RefusedException.of(409, "the device announces no modules; add its model with 'models add', and give --model");
+            throw RefusedException.of(
+                    409, "the device announces no modules; add its model with 'models add', and give --model");
         }
         String from = source.get().isEmpty() ? proposed(device) : source.get();
         var request = new ModelBuildDto(device.modules())
@@ -112,8 +120,10 @@ public final class DeviceModelOptions extends Arguments {
             throw RefusedException.of(409, needed + "; " + others);
         }
         if (!isListed(repository, device)) {
-            throw RefusedException.of(409, needed + ". Its YANG is published at " + repository
-                    + ", which the server's setting yang-repositories does not list; " + others);
+            throw RefusedException.of(
+                    409,
+                    needed + ". Its YANG is published at " + repository
+                            + ", which the server's setting yang-repositories does not list; " + others);
         }
         if (!downloads.get() && !terminal.agrees(Plain.line("{}. Download its YANG from {}?", needed, repository))) {
             throw RefusedException.of(409, "nothing was downloaded or stored. Agree with --download, or " + others);
@@ -121,17 +131,21 @@ public final class DeviceModelOptions extends Arguments {
         return repository;
     }
 
-    private ModelBuildDto withSource(ModelBuildDto request, String from, DeviceAdviceDto device) throws IOException, InterruptedException {
+    private ModelBuildDto withSource(ModelBuildDto request, String from, DeviceAdviceDto device)
+            throws IOException, InterruptedException {
         String below = folder.get().isEmpty() ? null : folder.get();
         if (isListed(from, device)) {
-            return request.withRepository(from).withRef(ref.get().isEmpty() ? null : ref.get()).withFolder(below);
+            return request.withRepository(from)
+                    .withRef(ref.get().isEmpty() ? null : ref.get())
+                    .withFolder(below);
         }
         if (from.matches(URL)) {
             return withZip(request, YangArchive.ofRepository(from, ref.get(), folder.get()));
         }
         return Files.isDirectory(Path.of(from))
                 ? withZip(request, YangArchive.ofFolder(Path.of(from, folder.get())))
-                : withZip(request, terminal.bytes(Path.of(from), YangArchive.BYTES_MAX)).withFolder(below);
+                : withZip(request, terminal.bytes(Path.of(from), YangArchive.BYTES_MAX))
+                        .withFolder(below);
     }
 
     private static ModelBuildDto withZip(ModelBuildDto request, byte[] zip) {
@@ -140,10 +154,13 @@ public final class DeviceModelOptions extends Arguments {
 
     private static boolean isListed(String url, DeviceAdviceDto device) {
         String ending = "(\\.git)?/?$";
-        return device.repositories().stream().anyMatch(one -> one.replaceFirst(ending, "").equals(url.replaceFirst(ending, "")));
+        return device.repositories().stream()
+                .anyMatch(one -> one.replaceFirst(ending, "").equals(url.replaceFirst(ending, "")));
     }
 
     private List<String> modules() {
-        return implemented.get().stream().flatMap(names -> Stream.of(names.split(",", -1))).toList();
+        return implemented.get().stream()
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .toList();
     }
 }

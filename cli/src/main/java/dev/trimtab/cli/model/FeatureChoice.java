@@ -25,7 +25,9 @@ public record FeatureChoice(List<String> choices) {
             return entry;
         }
         Set<String> modules = new TreeSet<>();
-        entry.path("source").forEach(source -> modules.add(new ModuleLinks(source.path("text").asText()).module()));
+        entry.path("source")
+                .forEach(source ->
+                        modules.add(new ModuleLinks(source.path("text").asText()).module()));
         Map<String, Set<String>> chosen = new TreeMap<>();
         choices.forEach(choice -> add(choice, modules, chosen));
         entry.withArrayProperty("features").removeIf(one -> chosen.containsKey(module(one)));

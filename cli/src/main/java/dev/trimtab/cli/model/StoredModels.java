@@ -26,7 +26,8 @@ public record StoredModels(ApiClient api) {
 
     /** Finds a model with the same files, features and quirks. */
     public Optional<ModelDto> equalTo(ObjectNode entry) {
-        Set<String> modules = entry.path("source").valueStream()
+        Set<String> modules = entry.path("source")
+                .valueStream()
                 .map(file -> file.path("file-name").asText().replaceFirst("(@.*)?\\.yang$", ""))
                 .collect(Collectors.toSet());
         return all().stream()
@@ -50,10 +51,17 @@ public record StoredModels(ApiClient api) {
 
     private static Set<Object> content(JsonNode entry) {
         return Stream.<Stream<?>>of(
-                        entry.path("source").valueStream().map(file ->
-                                List.of(file.path("file-name"), file.path("text"), file.path("implemented").asBoolean(true))),
-                        entry.path("features").valueStream().map(module ->
-                                List.of(module.path("module"), module.path("enabled").valueStream().collect(Collectors.toSet()))),
+                        entry.path("source")
+                                .valueStream()
+                                .map(file -> List.of(
+                                        file.path("file-name"),
+                                        file.path("text"),
+                                        file.path("implemented").asBoolean(true))),
+                        entry.path("features")
+                                .valueStream()
+                                .map(module -> List.of(
+                                        module.path("module"),
+                                        module.path("enabled").valueStream().collect(Collectors.toSet()))),
                         entry.path("quirk").valueStream())
                 .<Object>flatMap(part -> part)
                 .collect(Collectors.toSet());

@@ -27,7 +27,8 @@ final class YangArchive {
         var bytes = new ByteArrayOutputStream();
         try (Stream<Path> all = Files.walk(root);
                 var zip = new ZipOutputStream(bytes)) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(".yang") && Files.isRegularFile(file)).toList();
+            List<Path> files = all.filter(file -> file.toString().endsWith(".yang") && Files.isRegularFile(file))
+                    .toList();
             if (files.isEmpty()) {
                 throw new WrongInputException("there is no .yang file in " + folder);
             }
@@ -77,16 +78,19 @@ final class YangArchive {
     private static void git(List<String> arguments) throws IOException, InterruptedException {
         Process git;
         try {
-            git = new ProcessBuilder(Stream.concat(Stream.of("git"), arguments.stream()).toList())
+            git = new ProcessBuilder(
+                            Stream.concat(Stream.of("git"), arguments.stream()).toList())
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException e) {
-            throw new WrongInputException("the server does not list this repository, and the program git cannot be run here", e);
+            throw new WrongInputException(
+                    "the server does not list this repository, and the program git cannot be run here", e);
         }
         git.getOutputStream().close();
         String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (git.waitFor() != 0) {
-            throw new WrongInputException("git cannot read the repository: " + said.strip().replace('\n', ' '));
+            throw new WrongInputException(
+                    "git cannot read the repository: " + said.strip().replace('\n', ' '));
         }
     }
 }

@@ -127,7 +127,8 @@ public final class ImportCommand implements Callable<Integer> {
             }
             return imported;
         } catch (RefusedException e) {
-            if (e.problem().status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT && !e.problem().document().has("approval")) {
+            if (e.problem().status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+                    && !e.problem().document().has("approval")) {
                 added.takeBack(output.forPeople());
             }
             throw e;
@@ -160,14 +161,16 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private int show(JsonNode preview, ImportPreviewDto found) {
-        List<String> configuration = found.configuration().toPrettyString().lines().toList();
+        List<String> configuration =
+                found.configuration().toPrettyString().lines().toList();
         output.print(
                 preview,
                 () -> new Lines()
                         .addEach("{}", configuration)
                         .addAll(left(found))
                         .addAll(found.violationsOrEmpty().stream()
-                                .map(one -> Plain.line("breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
+                                .map(one ->
+                                        Plain.line("breaks a rule: {}: {} ({})", one.path(), one.message(), one.rule()))
                                 .toList())
                         .addEach("warning: {}", found.warningsOrEmpty())
                         .toList());

@@ -66,7 +66,8 @@ final class NewTarget {
 
     void add() throws IOException, InterruptedException {
         if ((options.model.get().isEmpty() || options.storesLogin()) && !name.matches("[a-z0-9][a-z0-9.-]{0,62}")) {
-            throw new WrongInputException("a target has a name of up to 63 lower-case letters, digits, dots and hyphens");
+            throw new WrongInputException(
+                    "a target has a name of up to 63 lower-case letters, digits, dots and hyphens");
         }
         List<OperationDto> login = options.storesLogin() ? List.of(login()) : List.of();
         String model = options.model.get();
@@ -76,14 +77,22 @@ final class NewTarget {
             var _ = tried(login);
             store(login);
             String credentials = connection.path("credentials").asText();
-            model = stored(options.yang.fetch(api, options.device(), credentials, connection.path("profile").textValue()));
+            model = stored(options.yang.fetch(
+                    api,
+                    options.device(),
+                    credentials,
+                    connection.path("profile").textValue()));
         } else {
             model = gnmiModel(tried(login).advice());
             store(login);
         }
         String[] parts = model.split("/", 2);
         Call.of(TargetsApi.ADD_TARGET)
-                .body(new TargetSettingsDto().withName(name).withModel(parts[0]).withVersion(parts[1]).withConnection(connection))
+                .body(new TargetSettingsDto()
+                        .withName(name)
+                        .withModel(parts[0])
+                        .withVersion(parts[1])
+                        .withConnection(connection))
                 .json(api);
         hasTarget = true;
         added.push(new Added("target " + name, commit(ConnectionTrial.onEntry("delete", "target", name))));
@@ -95,8 +104,10 @@ final class NewTarget {
     private OperationDto login() throws IOException {
         String credentials = options.credentials.get();
         if (!credentials.isEmpty() && CredentialsCommands.isStored(api, credentials)) {
-            throw new WrongInputException("the credentials " + credentials + " exist. Use them without --username and --fingerprint,"
-                    + " or add the device to them with 'credentials set " + credentials + (options.isNetconf() ? " --ssh-host'" : " --tls-host'"));
+            throw new WrongInputException(
+                    "the credentials " + credentials + " exist. Use them without --username and --fingerprint,"
+                            + " or add the device to them with 'credentials set " + credentials
+                            + (options.isNetconf() ? " --ssh-host'" : " --tls-host'"));
         }
         String fingerprint = options.fingerprint.get();
         var questions = new PinQuestions(api, terminal, fingerprint.isEmpty() ? List.of() : List.of(fingerprint));
@@ -116,17 +127,21 @@ final class NewTarget {
             throw new WrongInputException("NETCONF needs a login: give --username or --credentials");
         }
         if (credentials.isEmpty()) {
-            credentials = free(name.replaceFirst("^\\d", "device-$0"), other -> CredentialsCommands.isStored(api, other));
+            credentials =
+                    free(name.replaceFirst("^\\d", "device-$0"), other -> CredentialsCommands.isStored(api, other));
         }
         connection.put("credentials", credentials);
-        return ConnectionTrial.onEntry("create", "credential", credentials).withValue(Json.object().set("files", files));
+        return ConnectionTrial.onEntry("create", "credential", credentials)
+                .withValue(Json.object().set("files", files));
     }
 
     private void store(List<OperationDto> login) {
         String credentials = connection.path("credentials").asText();
         for (OperationDto create : login) {
             commit(create).json(api);
-            added.push(new Added("credentials " + credentials, commit(ConnectionTrial.onEntry("delete", "credential", credentials))));
+            added.push(new Added(
+                    "credentials " + credentials,
+                    commit(ConnectionTrial.onEntry("delete", "credential", credentials))));
             report.accept(Plain.line("credentials {} added", credentials));
         }
     }
@@ -134,9 +149,11 @@ final class NewTarget {
     private ConnectionOutcomeDto tried(List<OperationDto> login) {
         ConnectionOutcomeDto outcome = new ConnectionTrial(api, name, connection).run(login);
         if (!outcome.outcome().equals("ok")) {
-            throw RefusedException.of(409, outcome.message()
-                    .replace("set connection/tls to false", "give --no-tls")
-                    .replace("its gNMI capabilities.", "its gNMI capabilities. Give --model."));
+            throw RefusedException.of(
+                    409,
+                    outcome.message()
+                            .replace("set connection/tls to false", "give --no-tls")
+                            .replace("its gNMI capabilities.", "its gNMI capabilities. Give --model."));
         }
         return outcome;
     }
@@ -150,7 +167,10 @@ final class NewTarget {
         if (!connection.has("encoding")) {
             throw RefusedException.of(409, "the device offers none of the encodings JSON_IETF, JSON and PROTO");
         }
-        report.accept(Plain.line("profile {}, encoding {}", connection.path("profile").asText(), connection.path("encoding").asText()));
+        report.accept(Plain.line(
+                "profile {}, encoding {}",
+                connection.path("profile").asText(),
+                connection.path("encoding").asText()));
         FittingModelDto fitting = device.model();
         if (fitting == null || options.yang.wantsNew()) {
             return stored(options.yang.build(api, device));
@@ -178,7 +198,10 @@ final class NewTarget {
 
     /** Removes all that {@link #add} has stored. People are told so, and what the device suggests. */
     void takeBack(boolean forPeople) {
-        if (forPeople && hasTarget && !options.isNetconf() && !options.model.get().isEmpty()) {
+        if (forPeople
+                && hasTarget
+                && !options.isNetconf()
+                && !options.model.get().isEmpty()) {
             suggest();
         }
         for (Added one : added) {
@@ -205,9 +228,13 @@ final class NewTarget {
         } catch (RefusedException | NoAnswerException _) {
             return; // only administrators may ask, and the import's own failure matters more
         }
-        List<String> others = suggested.propertyStream()
-                .filter(one -> !one.getValue().asText().equals(connection.path(one.getKey()).asText(DEFAULTS.get(one.getKey()))))
-                .map(one -> (one.getKey().equals("profile") ? "--profile " : "--set " + one.getKey() + "=") + one.getValue().asText())
+        List<String> others = suggested
+                .propertyStream()
+                .filter(one -> !one.getValue()
+                        .asText()
+                        .equals(connection.path(one.getKey()).asText(DEFAULTS.get(one.getKey()))))
+                .map(one -> (one.getKey().equals("profile") ? "--profile " : "--set " + one.getKey() + "=")
+                        + one.getValue().asText())
                 .toList();
         if (!others.isEmpty()) {
             terminal.err().println(Plain.line("the device's Capabilities suggest {}", String.join(" ", others)));

@@ -19,23 +19,29 @@ final class NewTargetOptions extends Arguments {
     private final Supplier<Optional<Integer>> port =
             optionOf("--port PORT", "its port; 9339 when left out, or 830 with --netconf", Integer.class);
     private final Supplier<String> caller = option(
-            "--call-home SHA256:...", "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'");
+            "--call-home SHA256:...",
+            "instead of --address: the fingerprint of a NETCONF device that calls home; see 'targets callers'");
     private final Supplier<String> proxy = option("--proxy NAME", "the proxy that the new target's device is behind");
-    final Supplier<String> model =
-            option("--model NAME/VERSION", "the model of a new target. Without it, the model follows from the device, and the target is observed");
-    final Supplier<String> credentials =
-            option("--credentials FOLDER", "the server's credentials for the device; with --username, the name of new ones");
-    final Supplier<String> username =
-            option("--username TEXT", "stores a new login for the device. Its password is asked for, or is the next line of standard input");
-    final Supplier<String> fingerprint =
-            option("--fingerprint SHA256:...", "accepts only the certificate or host key with this fingerprint, and does not ask");
+    final Supplier<String> model = option(
+            "--model NAME/VERSION",
+            "the model of a new target. Without it, the model follows from the device, and the target is observed");
+    final Supplier<String> credentials = option(
+            "--credentials FOLDER", "the server's credentials for the device; with --username, the name of new ones");
+    final Supplier<String> username = option(
+            "--username TEXT",
+            "stores a new login for the device. Its password is asked for, or is the next line of standard input");
+    final Supplier<String> fingerprint = option(
+            "--fingerprint SHA256:...",
+            "accepts only the certificate or host key with this fingerprint, and does not ask");
     private final Supplier<String> profile = option(
             "--profile NAME",
             "the device profile, such as ios-xe, sr-linux, sonic, junos or netconf-sha1. With NETCONF or without --model, the default comes from the device");
-    private final Supplier<List<String>> settings =
-            repeatedOption("--set KEY=VALUE", "another setting of the new target's connection, such as encoding=json; can be repeated");
+    private final Supplier<List<String>> settings = repeatedOption(
+            "--set KEY=VALUE",
+            "another setting of the new target's connection, such as encoding=json; can be repeated");
     private final Supplier<Boolean> netconf = flag("--netconf", "the device speaks NETCONF, not gNMI");
-    private final Supplier<Boolean> observes = flag("--observe-only", "never writes to the new target, and imports it periodically");
+    private final Supplier<Boolean> observes =
+            flag("--observe-only", "never writes to the new target, and imports it periodically");
     private final Supplier<Boolean> plain = flag("--no-tls", "the device does not speak TLS");
     final DeviceModelOptions yang;
 
@@ -50,7 +56,9 @@ final class NewTargetOptions extends Arguments {
 
     /** Whether an address, a model or a setting of the connection is given. */
     boolean hasSettings() {
-        return !(host() + model.get() + credentials.get() + profile.get()).isEmpty() || port.get().orElse(0) != 0 || plain.get();
+        return !(host() + model.get() + credentials.get() + profile.get()).isEmpty()
+                || port.get().orElse(0) != 0
+                || plain.get();
     }
 
     boolean observes() {
@@ -76,21 +84,32 @@ final class NewTargetOptions extends Arguments {
     }
 
     DeviceAddress device() {
-        return new DeviceAddress(host(), port.get().filter(number -> number != 0).orElse(null), proxy.get().isEmpty() ? null : proxy.get());
+        return new DeviceAddress(
+                host(),
+                port.get().filter(number -> number != 0).orElse(null),
+                proxy.get().isEmpty() ? null : proxy.get());
     }
 
     void check() {
         refuseIf(!caller.get().isEmpty() && !address.get().isEmpty(), "give one of --address and --call-home");
-        refuseIf(observes.get() && !addsTarget(),
+        refuseIf(
+                observes.get() && !addsTarget(),
                 "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
         refuseIf(netconf.get() && !addsTarget(), "--netconf is for a new target, and needs --address");
         refuseIf(!proxy.get().isEmpty() && address.get().isEmpty(), "--proxy is for a new target, and needs --address");
-        refuseIf(!addsTarget() && (namesLogin() || yang.isGiven() || !settings.get().isEmpty()),
+        refuseIf(
+                !addsTarget()
+                        && (namesLogin() || yang.isGiven() || !settings.get().isEmpty()),
                 "a login, --set and the options for YANG are for a new target, and need --address");
-        refuseIf(addsTarget() && !model.get().isEmpty() && !model.get().contains("/"),
+        refuseIf(
+                addsTarget() && !model.get().isEmpty() && !model.get().contains("/"),
                 "--model is the name and the version, such as openconfig/1.0.0");
-        refuseIf(yang.isGiven() && !model.get().isEmpty(), "--model names a model, so --yang, --download and --implement cannot build one");
-        refuseIf(yang.namesFiles() && isNetconf(), "a NETCONF device gives its own YANG; for other files, use 'models add' and --model");
+        refuseIf(
+                yang.isGiven() && !model.get().isEmpty(),
+                "--model names a model, so --yang, --download and --implement cannot build one");
+        refuseIf(
+                yang.namesFiles() && isNetconf(),
+                "a NETCONF device gives its own YANG; for other files, use 'models add' and --model");
         refuseIf(plain.get() && namesLogin(), "without TLS there is no certificate, and no login is sent");
         yang.check();
     }
@@ -126,9 +145,12 @@ final class NewTargetOptions extends Arguments {
     private static void put(String setting, ObjectNode connection) {
         String[] parts = setting.split("=", 2);
         refuseIf(parts.length != 2, "--set is KEY=VALUE, such as encoding=json");
-        refuseIf(parts[0].matches("address|port|call-home|proxy|protocol|tls|credentials|profile|observe-only"),
+        refuseIf(
+                parts[0].matches("address|port|call-home|proxy|protocol|tls|credentials|profile|observe-only"),
                 "--set does not take " + parts[0] + ", which has an option of its own");
-        refuseIf(parts[0].equals("exclusive"), "set exclusive after the import: before it, all that the device has would be drift");
+        refuseIf(
+                parts[0].equals("exclusive"),
+                "set exclusive after the import: before it, all that the device has would be drift");
         refuseIf(connection.has(parts[0]), "--set has " + parts[0] + " twice");
         if (parts[1].matches("true|false")) {
             connection.put(parts[0], Boolean.parseBoolean(parts[1]));

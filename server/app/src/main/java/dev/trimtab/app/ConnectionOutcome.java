@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How a test of a connection went. The message is a sentence without its full stop. */
-record ConnectionOutcome(String outcome, String message, GnmiProbe.@Nullable Result device, @Nullable DeviceAdviceDto advice) {
+record ConnectionOutcome(
+        String outcome,
+        String message,
+        GnmiProbe.@Nullable Result device,
+        @Nullable DeviceAdviceDto advice) {
     private static final Set<Integer> DNS_AND_IP = Set.of(2, 7);
 
     private ConnectionOutcome(String outcome, String message) {
@@ -54,10 +58,14 @@ record ConnectionOutcome(String outcome, String message, GnmiProbe.@Nullable Res
                 outcome,
                 message + ".",
                 shown.map(GnmiProbe.Result::capabilities)
-                        .map(all -> all.modules().stream().map(GnmiProbe.AnnouncedModule::name).toList())
+                        .map(all -> all.modules().stream()
+                                .map(GnmiProbe.AnnouncedModule::name)
+                                .toList())
                         .filter(names -> !names.isEmpty())
                         .orElse(null),
-                shown.map(GnmiProbe.Result::certificate).map(ConnectionOutcome::dto).orElse(null),
+                shown.map(GnmiProbe.Result::certificate)
+                        .map(ConnectionOutcome::dto)
+                        .orElse(null),
                 advice);
     }
 

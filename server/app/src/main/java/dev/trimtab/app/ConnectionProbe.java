@@ -122,7 +122,9 @@ record ConnectionProbe(
                         result,
                         device == null || !name.equals(BackendId.DEFAULT)
                                 ? null
-                                : advice.of(device, read(system, TargetCatalog.entry(target).child("connection"))));
+                                : advice.of(
+                                        device,
+                                        read(system, TargetCatalog.entry(target).child("connection"))));
             }
             default -> throw Json.malformed("protocol is one of http, kubernetes, git, gnmi and netconf");
         };

@@ -26,7 +26,13 @@ import java.util.List;
  *
  * @param folders has the folders of credentials
  */
-record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, DeviceRoutes deviceRoutes, YangRepositories repositories, ModelBounds bounds)
+record CredentialsFeature(
+        Kernel kernel,
+        ChangeSets changeSets,
+        Path folders,
+        DeviceRoutes deviceRoutes,
+        YangRepositories repositories,
+        ModelBounds bounds)
         implements Feature {
     /** Nothing announces a new folder. */
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -56,7 +62,11 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders, De
         api.routes().answer(CredentialsApi.LIST_CALLERS, devices::callers);
         api.routes().answer(CredentialsApi.FETCH_HOST_KEY, devices::hostKey);
         api.routes().answerJson(CredentialsApi.FETCH_DEVICE_MODEL, devices::model);
-        var builds = new ModelBuilds(kernel.authorizer(), repositories, bounds, deviceRoutes.proxies().outbound());
+        var builds = new ModelBuilds(
+                kernel.authorizer(),
+                repositories,
+                bounds,
+                deviceRoutes.proxies().outbound());
         api.routes().answer(CredentialsApi.BUILD_DEVICE_MODEL, builds::post);
     }
 

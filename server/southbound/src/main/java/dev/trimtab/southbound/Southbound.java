@@ -201,14 +201,9 @@ public final class Southbound implements Backends, AutoCloseable {
         var initialSync = new InitialSync(Duration.ofSeconds(2));
         initialSync.begin(controllers.configured().filter(this::drives).toList());
         releases.start(supervisor, transactions::awaitLog);
-        Adoption adoption = (source, present, operations, comment) -> transactions.commit(new Command(
-                        BACKENDS,
-                        operations,
-                        comment,
-                        "",
-                        Map.of(source.target(), present),
-                        false)
-                .withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
+        Adoption adoption = (source, present, operations, comment) -> transactions.commit(
+                new Command(BACKENDS, operations, comment, "", Map.of(source.target(), present), false)
+                        .withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
         Controller starts = controllers.start(new BackendController.Shared(
                 store,
                 targets,

@@ -1,10 +1,10 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.demo.Clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.netconf.Habit;
 import dev.trimtab.fixtures.netconf.SimulatedDevice;
@@ -130,8 +130,7 @@ class DriftEventsTest {
                 "\"\" | NOTIFICATIONS | NOTIFICATIONS | connection/netconf/notification-session",
                 ",'drift-events':'off' | NOTIFICATIONS | INTERLEAVE | connection/drift-events is off"
             })
-    void targetSaysWhyItHasOnlyTheTimer(String settings, Habit one, Habit other, String reason)
-            throws IOException {
+    void targetSaysWhyItHasOnlyTheTimer(String settings, Habit one, Habit other, String reason) throws IOException {
         manage(settings, one, other);
 
         awaitState("\"drift-detection\":\"timer\"", reason);
@@ -152,7 +151,11 @@ class DriftEventsTest {
     void streamedValueShowsDriftAndItsEnd() throws IOException {
         try (var streaming = dev.trimtab.fixtures.device.SimulatedDevice.startSwitch()) {
             target = new RouterTarget(clients, "streaming");
-            assertThat(clients.rest("PUT", "/api/v1/models/switch/1.0.0", DeviceModel.ofSwitch().upload(), "")
+            assertThat(clients.rest(
+                                    "PUT",
+                                    "/api/v1/models/switch/1.0.0",
+                                    DeviceModel.ofSwitch().upload(),
+                                    "")
                             .status())
                     .isBetween(200, 299);
             target.send(

@@ -37,8 +37,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code import} from an address and a login. The server lists only this test's own repositories. */
 @Needs(onPath = "git")
 class FirstImportTest {
-    private static final String TYPES = "module box-types { namespace urn:types; prefix t; typedef size { type uint16; } }";
-    private static final String OTHER = "module other { namespace urn:other; prefix o; container other { leaf a { type string; } } }";
+    private static final String TYPES =
+            "module box-types { namespace urn:types; prefix t; typedef size { type uint16; } }";
+    private static final String OTHER =
+            "module other { namespace urn:other; prefix o; container other { leaf a { type string; } } }";
     private static final String ARISTA = "module arista-box { namespace urn:arista; prefix a; revision %s; }";
 
     @TempDir
@@ -68,26 +70,52 @@ class FirstImportTest {
         new Random(1).nextBytes(noise);
         String large = Base64.getEncoder().encodeToString(noise);
         for (String version : List.of("1.0.0", "2.0.0", "3.0.0")) {
-            forge.release("openconfig/public", "v" + version, Map.of(
-                    "models/openconfig-box.yang", box(version), "types/box-types.yang", TYPES, "models/other.yang", OTHER, "manual.pdf", large));
+            forge.release(
+                    "openconfig/public",
+                    "v" + version,
+                    Map.of(
+                            "models/openconfig-box.yang",
+                            box(version),
+                            "types/box-types.yang",
+                            TYPES,
+                            "models/other.yang",
+                            OTHER,
+                            "manual.pdf",
+                            large));
         }
         forge.git("openconfig/public", "config", "uploadpack.allowFilter", "true");
-        forge.release("aristanetworks/yang", "all", Map.of(
-                "EOS-4.9/arista-box.yang", ARISTA.formatted("2021-01-01"),
-                "EOS-4.10/arista-box.yang", ARISTA.formatted("2021-01-01"),
-                "EOS-4.11/arista-box.yang", ARISTA.formatted("2022-01-01")));
+        forge.release(
+                "aristanetworks/yang",
+                "all",
+                Map.of(
+                        "EOS-4.9/arista-box.yang", ARISTA.formatted("2021-01-01"),
+                        "EOS-4.10/arista-box.yang", ARISTA.formatted("2021-01-01"),
+                        "EOS-4.11/arista-box.yang", ARISTA.formatted("2022-01-01")));
         forge.release("large", "v1", Map.of("openconfig-box.yang", large));
         String listed = Stream.of("openconfig/public", "aristanetworks/yang", "large", "moved/large")
                 .map(forge::url)
                 .collect(Collectors.joining(", "));
-        server = AcmeServer.startEmpty(folder.resolve("server"), Map.of(
-                "yang-repositories", listed, "yang-repository-authorities", forge.authority().toString(), "yang-download-mebibytes", "1"));
+        server = AcmeServer.startEmpty(
+                folder.resolve("server"),
+                Map.of(
+                        "yang-repositories",
+                        listed,
+                        "yang-repository-authorities",
+                        forge.authority().toString(),
+                        "yang-download-mebibytes",
+                        "1"));
         clients = server.clients();
-        trimtab = Program.trimtab().in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
-        succeeds(trimtab.runWithInput(server.password() + "\n", "login", "--server", server.restUrl(), "--user", "admin"));
+        trimtab = Program.trimtab()
+                .in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
+        succeeds(trimtab.runWithInput(
+                server.password() + "\n", "login", "--server", server.restUrl(), "--user", "admin"));
         inside = SimulatedDevice.start(
-                LoadedModel.load(new ModelDescription(new ModelId("box", "1.0.0"), "", List.of(
-                        new YangSource("openconfig-box.yang", box("2.0.0"), true), new YangSource("box-types.yang", TYPES, false)))),
+                LoadedModel.load(new ModelDescription(
+                        new ModelId("box", "1.0.0"),
+                        "",
+                        List.of(
+                                new YangSource("openconfig-box.yang", box("2.0.0"), true),
+                                new YangSource("box-types.yang", TYPES, false)))),
                 0);
         Stream.of("r1", "r2").forEach(name -> inside.configure(name, "/ports/port[name=eth0]", "{\"mtu\": 1400}"));
         yang = forge.path("openconfig/public");
@@ -100,7 +128,9 @@ class FirstImportTest {
 
     @AfterEach
     void removeAll() {
-        stored().forEach(path -> assertThat(clients.rest("DELETE", "/api/v1/targets/system/data?path=" + path, "", "").status()).isLessThan(300));
+        stored().forEach(path -> assertThat(clients.rest("DELETE", "/api/v1/targets/system/data?path=" + path, "", "")
+                        .status())
+                .isLessThan(300));
         device.close();
     }
 
@@ -114,10 +144,13 @@ class FirstImportTest {
 
     /** The paths of all targets, credentials and added models. */
     private static List<String> stored() {
-        JsonNode system = clients.rest("GET", "/api/v1/targets/system/data?content=config&path=/system", "", "").body();
+        JsonNode system = clients.rest("GET", "/api/v1/targets/system/data?content=config&path=/system", "", "")
+                .body();
         return Stream.of("target", "credential", "model")
-                .flatMap(list -> system.at("/" + list + "s/" + list).valueStream()
-                        .map(one -> "/system/" + list + "s/" + list + "%5Bname=" + one.path("name").asText() + "%5D"
+                .flatMap(list -> system.at("/" + list + "s/" + list)
+                        .valueStream()
+                        .map(one -> "/system/" + list + "s/" + list + "%5Bname="
+                                + one.path("name").asText() + "%5D"
                                 + (list.equals("model") ? "%5Bversion=1.0.0%5D" : "")))
                 .toList();
     }
@@ -160,13 +193,21 @@ class FirstImportTest {
         String first = succeeds(imports("y\nsecret\ny\n", "r1 --username noc"));
 
         assertThat(first)
-                .contains("O=Example Networks", device.fingerprint(), "profile standard, encoding json-ietf", "model r1/1.0.0 added")
+                .contains(
+                        "O=Example Networks",
+                        device.fingerprint(),
+                        "profile standard, encoding json-ietf",
+                        "model r1/1.0.0 added")
                 .contains("Download its YANG from " + forge.url("openconfig/public"), "tag v2.0.0", "it is observed")
                 .doesNotContain("warning", "secret");
         assertThat(succeeds(run("", "get -t r1 /ports"))).contains("1400");
-        assertThat(succeeds(run("", "targets r1"))).containsPattern("profile +standard").containsPattern("encoding +json-ietf");
+        assertThat(succeeds(run("", "targets r1")))
+                .containsPattern("profile +standard")
+                .containsPattern("encoding +json-ietf");
         assertThat(connection("r1").path("observe-only").asBoolean()).isTrue();
-        assertThat(succeeds(run("", "get -t system /system/models -o json"))).contains("box-types").doesNotContain("other.yang");
+        assertThat(succeeds(run("", "get -t system /system/models -o json")))
+                .contains("box-types")
+                .doesNotContain("other.yang");
 
         int requests = forge.requests.get();
         assertThat(succeeds(imports("", "r2 --credentials r1"))).contains("model r1/1.0.0 fits");
@@ -179,7 +220,9 @@ class FirstImportTest {
         int requests = forge.requests.get();
 
         assertThat(imports("secret\n", "r1 --username noc").err()).contains(device.fingerprint(), "was not accepted");
-        assertThat(imports("secret\n", "r1 --username noc --fingerprint " + "ab".repeat(32)).err()).contains("another fingerprint");
+        assertThat(imports("secret\n", "r1 --username noc --fingerprint " + "ab".repeat(32))
+                        .err())
+                .contains("another fingerprint");
         assertThat(device.passwords()).isZero();
         assertThat(imports("y\nwrong\n", "r1 --username noc").err()).contains("refuses the login");
         assertThat(logsIn("r1").err()).contains("nothing was downloaded", "--download");
@@ -193,18 +236,26 @@ class FirstImportTest {
         succeeds(logsIn("r1 --download --credentials site"));
         try (var second = new SecuredDevice(inside)) {
             String there = "import r2 --credentials site --address 127.0.0.1 --port " + second.port();
-            String pin = "credentials set site --tls-host 127.0.0.1:" + second.port() + " --fingerprint " + second.fingerprint();
+            String pin = "credentials set site --tls-host 127.0.0.1:" + second.port() + " --fingerprint "
+                    + second.fingerprint();
 
             assertThat(run("", there).err()).contains("or a pin for this address");
-            assertThat(run("", "import r2 --credentials site --address localhost --port " + device.port()).err()).contains("or a pin");
+            assertThat(run("", "import r2 --credentials site --address localhost --port " + device.port())
+                            .err())
+                    .contains("or a pin");
             assertThat(run("secret\n", there + " --username noc").err()).contains("the credentials site exist");
             assertThat(run("", pin).err()).contains("enter the login again");
             assertThat(second.passwords()).isZero();
 
             assertThat(succeeds(run("noc\nsecret\n", pin + " --ask username --ask password")))
-                    .contains("certificates kept: [127.0.0.1]:" + device.port(), "certificates added: [127.0.0.1]:" + second.port());
+                    .contains(
+                            "certificates kept: [127.0.0.1]:" + device.port(),
+                            "certificates added: [127.0.0.1]:" + second.port());
             succeeds(run("", there));
-            assertThat(succeeds(run("noc\nsecret\n", "credentials set site --ask username --ask password --forget-host 127.0.0.1:" + second.port())))
+            assertThat(succeeds(run(
+                            "noc\nsecret\n",
+                            "credentials set site --ask username --ask password --forget-host 127.0.0.1:"
+                                    + second.port())))
                     .contains("certificates dropped: [127.0.0.1]:" + second.port());
         }
     }
@@ -217,14 +268,20 @@ class FirstImportTest {
         assertThat(imports("", "r1 --credentials lab").err()).contains("another certificate than the pinned one");
         assertThat(device.passwords()).isZero();
         String wrong = "{\"files\": {\"known_certificates\": \"router1 abc\"}}";
-        assertThat(clients.rest("PUT", "/system/v1.0.x/system/system/credentials/credential/bad", wrong, "").body().toString())
+        assertThat(clients.rest("PUT", "/system/v1.0.x/system/system/credentials/credential/bad", wrong, "")
+                        .body()
+                        .toString())
                 .contains("has a line that is not");
     }
 
     private void trustAuthority(String credentials) throws Exception {
-        Path ca = Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n"
-                + Base64.getMimeEncoder().encodeToString(device.authority().getEncoded()) + "\n-----END CERTIFICATE-----\n");
-        succeeds(run("noc\nsecret\n", "credentials set " + credentials + " --ask username --ask password ca.crt=" + ca));
+        Path ca = Files.writeString(
+                folder.resolve("ca.pem"),
+                "-----BEGIN CERTIFICATE-----\n"
+                        + Base64.getMimeEncoder()
+                                .encodeToString(device.authority().getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        succeeds(
+                run("noc\nsecret\n", "credentials set " + credentials + " --ask username --ask password ca.crt=" + ca));
     }
 
     @Test
@@ -245,10 +302,13 @@ class FirstImportTest {
     @Test
     void connectionWithTheOriginOfOpenConfigGetsNoNativeModules() {
         announce(Encoding.JSON_IETF, "srl_nokia-system 1", "openconfig-box 3.0.0");
-        assertThat(succeeds(logsIn("r1 --yang " + yang + " --set target-name=r1"))).contains("profile sr-linux").doesNotContain("srl_nokia");
+        assertThat(succeeds(logsIn("r1 --yang " + yang + " --set target-name=r1")))
+                .contains("profile sr-linux")
+                .doesNotContain("srl_nokia");
 
         announce(Encoding.JSON_IETF, "srl_nokia-system 1", "other 1");
-        assertThat(logsIn("r2 --yang " + yang + " --set target-name=r2").text()).contains("lack modules of the device: srl_nokia-system");
+        assertThat(logsIn("r2 --yang " + yang + " --set target-name=r2").text())
+                .contains("lack modules of the device: srl_nokia-system");
     }
 
     @Test
@@ -256,7 +316,10 @@ class FirstImportTest {
         announce(Encoding.JSON, "urn:box:openconfig-box 2.0.0", "absent 2020-01-01");
 
         assertThat(succeeds(logsIn("r1 --yang " + yang)))
-                .contains("encoding json", "lack modules of the device: absent", "openconfig-box (3.0.0, the device has 2.0.0)");
+                .contains(
+                        "encoding json",
+                        "lack modules of the device: absent",
+                        "openconfig-box (3.0.0, the device has 2.0.0)");
         assertThat(connection("r1").path("encoding").asText()).isEqualTo("json");
         assertThat(succeeds(logsIn("r2 --yang " + yang))).contains("model r1/1.0.0 has these modules already");
     }
@@ -266,8 +329,10 @@ class FirstImportTest {
         int requests = forge.requests.get();
 
         assertThat(logsIn("r1 --yang " + yang.toUri() + " --yang-ref v9").err()).contains("git cannot read");
-        assertThat(logsIn("r1 --yang " + yang.toUri() + " --yang-folder types").err()).contains("no file is of a module");
-        assertThat(succeeds(logsIn("r1 --yang " + yang.toUri() + " --yang-ref v2.0.0"))).doesNotContain("warning");
+        assertThat(logsIn("r1 --yang " + yang.toUri() + " --yang-folder types").err())
+                .contains("no file is of a module");
+        assertThat(succeeds(logsIn("r1 --yang " + yang.toUri() + " --yang-ref v2.0.0")))
+                .doesNotContain("warning");
         assertThat(forge.requests).hasValue(requests);
     }
 
@@ -278,7 +343,8 @@ class FirstImportTest {
         Files.writeString(own.resolve("addon.yang"), """
                 module addon { namespace urn:addon; prefix a; import openconfig-box { prefix b; } identity kind;
                   augment /b:ports/b:port { leaf kind { type identityref { base kind; } } } }""");
-        Files.writeString(own.resolve("iana-kinds.yang"),
+        Files.writeString(
+                own.resolve("iana-kinds.yang"),
                 "module iana-kinds { namespace urn:kinds; prefix k; import addon { prefix a; } identity fibre { base a:kind; } }");
         announce(Encoding.JSON_IETF, "addon 1");
 
@@ -337,7 +403,8 @@ class FirstImportTest {
         assertThat(logsIn("r1 --download").err()).contains("exists already");
         assertThat(imports("", "r1 --model r1/1.0.0").err()).contains("exists already");
         announce(Encoding.JSON, "arista-box 1");
-        assertThat(imports("", "r2 --model r1/1.0.0 --credentials r1 --path /absent").err())
+        assertThat(imports("", "r2 --model r1/1.0.0 --credentials r1 --path /absent")
+                        .err())
                 .contains("Capabilities suggest --profile eos --set encoding=json", "target r2 removed again");
         assertThat(stored()).isEqualTo(before);
 
@@ -356,10 +423,13 @@ class FirstImportTest {
 
             assertThat(run("y\nwrong\n", "import r1" + words).err()).contains("refuses the login");
             assertThat(stored()).isEmpty();
-            assertThat(succeeds(run("y\nsecret\n", "import r1" + words))).contains("shows the host key", "model r1/1.0.0 added");
-            assertThat(succeeds(run("y\nsecret\n", "import r2" + words))).contains("model r1/1.0.0 has these modules already");
+            assertThat(succeeds(run("y\nsecret\n", "import r1" + words)))
+                    .contains("shows the host key", "model r1/1.0.0 added");
+            assertThat(succeeds(run("y\nsecret\n", "import r2" + words)))
+                    .contains("model r1/1.0.0 has these modules already");
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> run("", "get -t r1 /other/a").out().contains("kept"));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> run("", "get -t r1 /other/a").out().contains("kept"));
             assertThat(router.operations()).doesNotContain("edit-config");
         }
     }

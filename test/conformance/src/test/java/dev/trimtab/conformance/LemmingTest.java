@@ -200,14 +200,16 @@ class LemmingTest {
     void streamedValueShowsDriftWithoutARequest() {
         clients.set("leaf", port("streamed"), entry("streamed", "\"mtu\":9000"));
         await().atMost(SETTLED)
-                .untilAsserted(() -> assertThat(send("GET", TARGET, "").path("state").toString())
-                        .contains("\"drift-detection\":\"events\""));
+                .untilAsserted(
+                        () -> assertThat(send("GET", TARGET, "").path("state").toString())
+                                .contains("\"drift-detection\":\"events\""));
 
         device.configure(port("streamed") + "/config/mtu", "1400");
 
         await().atMost(SETTLED)
-                .untilAsserted(() -> assertThat(send("GET", TARGET, "").path("state").toString())
-                        .contains("drifted", "the device names no author"));
+                .untilAsserted(
+                        () -> assertThat(send("GET", TARGET, "").path("state").toString())
+                                .contains("drifted", "the device names no author"));
         send("POST", TARGET + "/drift/correct", "");
         await().atMost(SETTLED).until(() -> sync().equals("in-sync"));
     }

@@ -28,13 +28,15 @@ final class YangForge implements AutoCloseable {
 
     private final Path folder;
     private final ClusterFiles keys;
-    private final HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpsServer server =
+            HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     YangForge(Path folder) throws IOException {
         this.folder = folder;
         keys = ClusterFiles.make(folder.resolve("keys"));
-        server.setHttpsConfigurator(
-                new HttpsConfigurator(Tls.DEFAULT.showing(CertifiedKey.readValid(keys.certificate(), keys.key())).context()));
+        server.setHttpsConfigurator(new HttpsConfigurator(Tls.DEFAULT
+                .showing(CertifiedKey.readValid(keys.certificate(), keys.key()))
+                .context()));
         server.createContext("/", this::serve);
         server.start();
     }
@@ -77,7 +79,8 @@ final class YangForge implements AutoCloseable {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
             if (path.startsWith("/moved/")) {
-                exchange.getResponseHeaders().add("Location", exchange.getRequestURI().toString().replace("/moved", ""));
+                exchange.getResponseHeaders()
+                        .add("Location", exchange.getRequestURI().toString().replace("/moved", ""));
                 exchange.sendResponseHeaders(302, -1);
                 return;
             }
@@ -88,18 +91,24 @@ final class YangForge implements AutoCloseable {
                     "--stateless-rpc",
                     lists ? "--advertise-refs" : "--no-strict",
                     folder + path.replaceFirst("/(info/refs|git-upload-pack)$", ""));
-            command.environment().put("GIT_PROTOCOL", Objects.toString(exchange.getRequestHeaders().getFirst("Git-Protocol"), ""));
+            command.environment()
+                    .put(
+                            "GIT_PROTOCOL",
+                            Objects.toString(exchange.getRequestHeaders().getFirst("Git-Protocol"), ""));
             Process git = command.start();
             try (OutputStream question = git.getOutputStream();
-                    InputStream body = "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding"))
-                            ? new GZIPInputStream(exchange.getRequestBody())
-                            : exchange.getRequestBody()) {
+                    InputStream body =
+                            "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding"))
+                                    ? new GZIPInputStream(exchange.getRequestBody())
+                                    : exchange.getRequestBody()) {
                 body.transferTo(question);
             }
             byte[] answer = git.getInputStream().readAllBytes();
-            exchange.getResponseHeaders().add("Content-Type", "application/x-git-upload-pack-" + (lists ? "advertisement" : "result"));
+            exchange.getResponseHeaders()
+                    .add("Content-Type", "application/x-git-upload-pack-" + (lists ? "advertisement" : "result"));
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write((lists ? "001e# service=git-upload-pack\n0000" : "").getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody()
+                    .write((lists ? "001e# service=git-upload-pack\n0000" : "").getBytes(StandardCharsets.UTF_8));
             exchange.getResponseBody().write(answer);
         }
     }

@@ -105,7 +105,8 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
             if (!old.text(name).equals(next.text(name))) {
                 List<String> lost = new ArrayList<>();
                 PINS.forEach((what, kind) -> {
-                    int count = Sets.difference(old.pins(name, kind), next.pins(name, kind)).size();
+                    int count = Sets.difference(old.pins(name, kind), next.pins(name, kind))
+                            .size();
                     if (count > 0) {
                         lost.add(count + " of the " + what);
                     }

@@ -35,7 +35,8 @@ record Announced(SortedMap<String, String> versions) {
 
     /** Describes a module of which the device has another version. */
     String difference(String module, String version) {
-        return module + " (" + (version.isEmpty() ? "none" : version) + ", the device has " + versions.get(module) + ")";
+        return module + " (" + (version.isEmpty() ? "none" : version) + ", the device has " + versions.get(module)
+                + ")";
     }
 
     /** Returns a warning that names the modules, or none if there are none. */

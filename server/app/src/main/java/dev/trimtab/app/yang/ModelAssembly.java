@@ -55,13 +55,16 @@ final class ModelAssembly {
             }
             meant.addAll(names);
         }
-        List<String> missing = meant.stream().filter(name -> !files.containsKey(name)).toList();
+        List<String> missing =
+                meant.stream().filter(name -> !files.containsKey(name)).toList();
         missing.forEach(meant::remove);
         if (meant.isEmpty()) {
-            throw new IOException(Announced.warning("no file is of a module that the device announces", missing).getFirst());
+            throw new IOException(Announced.warning("no file is of a module that the device announces", missing)
+                    .getFirst());
         }
         choice.implement(meant);
-        List<String> present = device.names().stream().filter(files::containsKey).toList();
+        List<String> present =
+                device.names().stream().filter(files::containsKey).toList();
         choice.implement(choice.deviating(present));
         Set<String> identities = new TreeSet<>(present);
         // A device without any of IANA's modules probably announces no module of identities.
@@ -85,7 +88,8 @@ final class ModelAssembly {
             all.add(new Copy(file, new ModuleLinks(text)));
         }
         all.sort(Comparator.<Copy, Boolean>comparing(copy -> isAnnounced(name, copy))
-                .thenComparingInt(copy -> Strings.commonPrefix(anchor, copy.file().path()).lastIndexOf('/'))
+                .thenComparingInt(
+                        copy -> Strings.commonPrefix(anchor, copy.file().path()).lastIndexOf('/'))
                 .thenComparing(copy -> copy.links().revision())
                 .reversed()
                 .thenComparing(copy -> copy.file().path()));
@@ -102,9 +106,10 @@ final class ModelAssembly {
 
     private ObjectNode entry() throws IOException {
         Set<String> importedRevisions = new HashSet<>();
-        choice.needed().forEach(name -> copiesOf(name).stream()
-                .limit(1)
-                .forEach(copy -> importedRevisions.addAll(copy.links().neededRevisions())));
+        choice.needed()
+                .forEach(name -> copiesOf(name).stream()
+                        .limit(1)
+                        .forEach(copy -> importedRevisions.addAll(copy.links().neededRevisions())));
         ObjectNode model = Json.object();
         List<String> differing = new ArrayList<>();
         long characters = 0;
@@ -120,7 +125,8 @@ final class ModelAssembly {
                 String text = copy.file().text();
                 characters += text.length();
                 if (characters > bounds.charactersMax()) {
-                    throw new IOException("the modules have more than " + bounds.charactersMax() + " characters" + FEWER);
+                    throw new IOException(
+                            "the modules have more than " + bounds.charactersMax() + " characters" + FEWER);
                 }
                 model.withArrayProperty("source")
                         .addObject()

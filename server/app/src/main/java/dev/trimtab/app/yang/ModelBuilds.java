@@ -35,7 +35,8 @@ public final class ModelBuilds {
     private final OutboundProxy outbound;
     private final Semaphore turn = new Semaphore(1);
 
-    public ModelBuilds(Authorizer authorizer, YangRepositories repositories, ModelBounds bounds, OutboundProxy outbound) {
+    public ModelBuilds(
+            Authorizer authorizer, YangRepositories repositories, ModelBounds bounds, OutboundProxy outbound) {
         this.authorizer = authorizer;
         this.repositories = repositories;
         this.bounds = bounds;
@@ -88,11 +89,13 @@ public final class ModelBuilds {
         var file = Files.createTempFile("trimtab-yang-", ".zip");
         try (var zip = new ZipFile(Files.write(file, bytes).toFile(), StandardCharsets.ISO_8859_1)) {
             List<YangFile> files = zip.stream()
-                    .filter(entry -> entry.getName().endsWith(YangFile.ENDING) && entry.getName().startsWith(folder))
+                    .filter(entry -> entry.getName().endsWith(YangFile.ENDING)
+                            && entry.getName().startsWith(folder))
                     .map(entry -> new YangFile(entry.getName(), () -> zip.getInputStream(entry)))
                     .toList();
             if (files.isEmpty()) {
-                throw new IOException("the zip has no " + YangFile.ENDING + " file" + (folder.isEmpty() ? "" : " in " + folder));
+                throw new IOException(
+                        "the zip has no " + YangFile.ENDING + " file" + (folder.isEmpty() ? "" : " in " + folder));
             }
             return new ModelAssembly(files, device, bounds).build(body.implementOrEmpty());
         } catch (ZipException e) {
@@ -105,11 +108,14 @@ public final class ModelBuilds {
     private BuiltModelDto fromRepository(ModelBuildDto body, Announced device) throws IOException {
         String url = repositories
                 .listed(body.repositoryOr(""))
-                .orElseThrow(() -> new Failure.Denied("the setting yang-repositories does not list this repository").asException());
+                .orElseThrow(() -> new Failure.Denied("the setting yang-repositories does not list this repository")
+                        .asException());
         String folders = folder(body).isEmpty() ? releaseFolders(url, body.profileOr("")) : Pattern.quote(folder(body));
         String ref = body.refOr("");
         Predicate<String> refs = ref.isEmpty()
-                ? name -> name.equals("HEAD") || (name.startsWith("refs/tags/") && releaseFolders(url, body.profileOr("")).isEmpty())
+                ? name -> name.equals("HEAD")
+                        || (name.startsWith("refs/tags/")
+                                && releaseFolders(url, body.profileOr("")).isEmpty())
                 : name -> name.equals("refs/tags/" + ref) || name.equals("refs/heads/" + ref);
         try (var repository = new Snapshots(url, repositories.tls(), outbound, repositories.bytesMax())) {
             var found = repository.list(refs, YangFile.ENDING);
@@ -119,7 +125,9 @@ public final class ModelBuilds {
             List<Release> releases = Release.in(found, folders);
             if (releases.isEmpty()) {
                 throw new IOException(url + " has no " + YangFile.ENDING + " file"
-                        + (folders.isEmpty() ? "" : " in " + body.folderOr("the folders of its releases; name a folder")));
+                        + (folders.isEmpty()
+                                ? ""
+                                : " in " + body.folderOr("the folders of its releases; name a folder")));
             }
             Release release = Release.best(releases, device, repository);
             return new ModelAssembly(release.download(repository), device, bounds)

@@ -27,7 +27,8 @@ record ModelFit(ServedModel model, Announced device) {
                 .filter(model -> !model.equals(models.system()))
                 .map(model -> new ModelFit(model, device))
                 .filter(fit -> !fit.shared().isEmpty())
-                .sorted(Comparator.<ModelFit>comparingInt(fit -> fit.shared().size() - fit.differing().size())
+                .sorted(Comparator.<ModelFit>comparingInt(
+                                fit -> fit.shared().size() - fit.differing().size())
                         .thenComparingInt(fit -> fit.shared().size())
                         .thenComparing(fit -> fit.model.id(), Models.ORDER)
                         .reversed())

@@ -37,7 +37,8 @@ record Release(String ref, String folder, Map<String, String> files) {
             files.forEach((path, id) -> {
                 Matcher folder = prefix.matcher(path);
                 if (folder.lookingAt()) {
-                    byFolder.computeIfAbsent(folder.group(1), _ -> new TreeMap<>()).put(path, id);
+                    byFolder.computeIfAbsent(folder.group(1), _ -> new TreeMap<>())
+                            .put(path, id);
                 }
             });
             byFolder.forEach((folder, own) -> releases.add(new Release(ref, folder, own)));
@@ -77,7 +78,11 @@ record Release(String ref, String folder, Map<String, String> files) {
     }
 
     private long count(Set<String> ids, Map<String, String> modules) {
-        return files.values().stream().filter(ids::contains).map(modules::get).distinct().count();
+        return files.values().stream()
+                .filter(ids::contains)
+                .map(modules::get)
+                .distinct()
+                .count();
     }
 
     /** Puts 24.10 after 24.7. */
@@ -94,7 +99,9 @@ record Release(String ref, String folder, Map<String, String> files) {
     }
 
     String describe() {
-        return ref.replaceFirst("^refs/tags/", "tag ").replaceFirst("^refs/heads/", "branch ").replaceFirst("^HEAD$", "default branch")
+        return ref.replaceFirst("^refs/tags/", "tag ")
+                        .replaceFirst("^refs/heads/", "branch ")
+                        .replaceFirst("^HEAD$", "default branch")
                 + (folder.isEmpty() ? "" : ", folder " + folder);
     }
 }

@@ -36,7 +36,8 @@ public record YangRepositories(List<String> urls, Tls tls, long bytesMax) {
     /** The message does not repeat the text, which may have a password. */
     private static String checked(String url) {
         if (!url.matches("https://[\\w.:\\[\\]-]+/[\\w.~%+/-]+")) {
-            throw new IllegalArgumentException("it is none, or a list of 'known' and https://HOST/PATH without a login");
+            throw new IllegalArgumentException(
+                    "it is none, or a list of 'known' and https://HOST/PATH without a login");
         }
         return url;
     }

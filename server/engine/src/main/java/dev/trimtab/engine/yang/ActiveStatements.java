@@ -52,7 +52,8 @@ final class ActiveStatements {
                 root,
                 root.statements().stream()
                         .filter(statement -> implemented || !isInactive(statement))
-                        .filter(statement -> !removingParameters.contains(Node.root(source).child(statement)))
+                        .filter(statement ->
+                                !removingParameters.contains(Node.root(source).child(statement)))
                         .map(statement ->
                                 mandatoryAllowed.contains(Node.root(source).child(statement))
                                         ? plus(statement, "when", "true()")

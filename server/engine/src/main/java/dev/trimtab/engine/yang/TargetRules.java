@@ -67,7 +67,8 @@ final class TargetRules {
     static Set<Node> removingParameters(Sources sources) {
         List<Node> candidates = atTop(sources, "deviation")
                 .filter(one -> one.argument().strip().matches("(?s).*[/:](in|out)put")
-                        && one.children("deviate").anyMatch(how -> how.argument().equals("not-supported")))
+                        && one.children("deviate")
+                                .anyMatch(how -> how.argument().equals("not-supported")))
                 .toList();
         if (candidates.isEmpty()) {
             return Set.of();

@@ -25,13 +25,17 @@ class RemovedNodesTest {
     private static LoadedModel without(String path) {
         return ServedModel.of(YangRules.load(
                         BASE,
-                        "module b { yang-version 1.1; namespace urn:b; prefix b; import a { prefix a; } deviation " + path
-                                + " { deviate not-supported; } }"))
+                        "module b { yang-version 1.1; namespace urn:b; prefix b; import a { prefix a; } deviation "
+                                + path + " { deviate not-supported; } }"))
                 .model();
     }
 
     private static SchemaAction clear(LoadedModel model, String container) {
-        return model.root().descendant(Path.parse(container)).orElseThrow().action("clear").orElseThrow();
+        return model.root()
+                .descendant(Path.parse(container))
+                .orElseThrow()
+                .action("clear")
+                .orElseThrow();
     }
 
     @Test
@@ -56,7 +60,8 @@ class RemovedNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/a:reset/a:input", "/a:reset/a:output", "/a:reset", "/a:one/a:clear", "/a:done", "/a:mode"})
+    @ValueSource(
+            strings = {"/a:reset/a:input", "/a:reset/a:output", "/a:reset", "/a:one/a:clear", "/a:done", "/a:mode"})
     void otherNodesStay(String path) {
         assertThat(without(path).root().child("peer")).isNotNull();
     }

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.control;
 
-import dev.trimtab.southbound.runner.LoopListener;
-import dev.trimtab.southbound.state.ChangeWatcher;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
@@ -75,12 +73,14 @@ import dev.trimtab.southbound.records.SentLease;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.runner.ComparisonCommands;
 import dev.trimtab.southbound.runner.DriftQuery;
+import dev.trimtab.southbound.runner.LoopListener;
 import dev.trimtab.southbound.runner.PeriodicImport;
 import dev.trimtab.southbound.runner.RoundCommands;
 import dev.trimtab.southbound.runner.Runner;
 import dev.trimtab.southbound.runner.StoreCommands;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.ChangeWatcher;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.StateStream;

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.loop;
 
-import dev.trimtab.southbound.state.ShownState;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.southbound.hold.Hold;
@@ -8,6 +7,7 @@ import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.LateSets;
 import dev.trimtab.southbound.records.ManagementPolicy;
 import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.ShownState;
 import java.time.Duration;
 
 /** All that the loop knows of one backend. {@link BackendLoop#step} makes the next one. */

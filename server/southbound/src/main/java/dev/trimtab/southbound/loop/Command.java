@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.loop;
 
-import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.hold.HoldRecord;
@@ -161,7 +161,8 @@ public sealed interface Command {
     record ReadDevice(boolean commits) implements OfComparison {}
 
     /** Commits the adoption of drift, unless the target is past a revision: {@link Event.Adopted}. */
-    record Adopt(Revision present, List<Operation> operations, Authors authors, Duration pause) implements OfComparison {}
+    record Adopt(Revision present, List<Operation> operations, Authors authors, Duration pause)
+            implements OfComparison {}
 
     /** Finds the access that a correction would give back after a restore: {@link Event.ComparisonEnded}. */
     record EndComparison(boolean isAfterRestore, boolean differs) implements OfComparison {}

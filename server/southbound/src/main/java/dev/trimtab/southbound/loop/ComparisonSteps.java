@@ -1,17 +1,16 @@
 package dev.trimtab.southbound.loop;
 
-import dev.trimtab.core.target.ConnectionSettings.Drift.Events;
-import java.util.Collections;
-import dev.trimtab.southbound.backend.Authors;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Events;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.hold.Hold;
@@ -27,6 +26,7 @@ import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.SystemHealth;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,11 @@
 package dev.trimtab.southbound.loop;
 
-import java.time.Duration;
-import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -21,6 +20,7 @@ import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.SystemHealth;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;

@@ -243,7 +243,8 @@ final class RoundSteps {
                 && found.isConclusive()
                 && found.correctable(Correction.AUTOMATIC).isEmpty()) {
             known = known.found(next.sent.confirmed().orElse(null));
-            next.comparisons.greeted(next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE, found.edits());
+            next.comparisons.greeted(
+                    next.sent.confirmed().isPresent() ? check.coverage() : Coverage.NONE, found.edits());
             doubt = next.status.get().differs() || !found.edits().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);

@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.loop;
 
-import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.loop.Status.Phase;
 import dev.trimtab.southbound.observe.Observed.Unknown;
 import dev.trimtab.southbound.state.Cause;

@@ -19,7 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param ended counts the comparisons
  * @param failures in a row, for the backoff
  */
-public record Watch(@Nullable Run running, Due due, long ended, int failures, Findings findings, Response response, DeviceEvents events) {
+public record Watch(
+        @Nullable Run running,
+        Due due,
+        long ended,
+        int failures,
+        Findings findings,
+        Response response,
+        DeviceEvents events) {
     public static final String FAILED = "the comparison failed; the server's log has the cause";
 
     /** A look only reports, and a check applies the drift policy. Each covers those before it. */

@@ -43,7 +43,8 @@ record UnfitAnswer(
             return "It leaves out the module of a top node that several modules have: set connection/module-names to first";
         }
         if (foreign.stream().allMatch(one -> model.root().descendant(one.path()).isPresent())) {
-            return "The values at " + names() + " do not fit their types: try another connection/encoding, such as proto";
+            return "The values at " + names()
+                    + " do not fit their types: try another connection/encoding, such as proto";
         }
         boolean hasOrigin = encoding.bytesPerPath() > 0;
         boolean mayWantOrigin = !hasOrigin
@@ -71,9 +72,8 @@ record UnfitAnswer(
     /** Without keys, which may be secret. */
     private String names() {
         return foreign.stream()
-                .map(one -> one.path().elements().stream()
-                        .map(PathElement::name)
-                        .collect(Collectors.joining("/", "/", "")))
+                .map(one ->
+                        one.path().elements().stream().map(PathElement::name).collect(Collectors.joining("/", "/", "")))
                 .distinct()
                 .limit(NAMES_MAX)
                 .collect(Collectors.joining(", "));

@@ -149,8 +149,8 @@ public final class Replay {
                         .flatMap(List::stream)
                         .filter(node -> node.kind() == Kind.ABSENT)
                         .map(Node::path)
-                        .filter(path -> Nodes.at(intended, path).stream()
-                                .anyMatch(node -> Nodes.isEntity(node.instance())));
+                        .filter(path ->
+                                Nodes.at(intended, path).stream().anyMatch(node -> Nodes.isEntity(node.instance())));
     }
 
     /** An import sends nothing. Under the policy adopt, its undo sends the restored values; otherwise the drift would be adopted again. */
@@ -369,7 +369,8 @@ public final class Replay {
         var retry = new Retry(change, this::saved);
         return present.stream()
                 .flatMap(tree -> Stream.ofNullable(named.get(change.revision()))
-                        .flatMap(all -> all.editedSince(tree, from, change.change().rendered(), retry::restores)))
+                        .flatMap(all ->
+                                all.editedSince(tree, from, change.change().rendered(), retry::restores)))
                 .filter(node -> !change.lineage().merged().contains(node.path()))
                 .toList();
     }
@@ -558,7 +559,8 @@ public final class Replay {
                 .filter(shown -> shown.kind() == Kind.VALUE
                         && wanted.stream().anyMatch(back -> back.path().equals(shown.path()) && isAtStart(back)))
                 .toList();
-        // The route has to start at a value of others, or an undo would write nothing where it restores what the start has.
+        // The route has to start at a value of others, or an undo would write nothing where it restores what the start
+        // has.
         result = result.between(
                 surplus, List.of(), List.of(), surplus.stream().map(Node::path).toList());
         if (!lost.isEmpty() && !result.route().isWhole()) {
@@ -573,7 +575,8 @@ public final class Replay {
     private boolean isAtStart(Node restored) {
         Optional<String> json = Optional.of(restored.text()).filter(_ -> restored.kind() == Kind.VALUE);
         return (json.isPresent() || restored.kind() == Kind.ABSENT)
-                && from.stream().allMatch(one -> Nodes.json(one, restored.path()).equals(json));
+                && from.stream()
+                        .allMatch(one -> Nodes.json(one, restored.path()).equals(json));
     }
 
     /** A difference leaves the device's order alone where it agrees with the start of the route. A whole configuration has no such start. */

@@ -21,7 +21,11 @@ import java.util.stream.Stream;
  * @param from the configurations of which the device may have something
  */
 record RestoreOverwrites(
-        PresentTree present, List<TargetSnapshot> from, TargetSnapshot intended, DeliveryState state, DeviceReads reads) {
+        PresentTree present,
+        List<TargetSnapshot> from,
+        TargetSnapshot intended,
+        DeliveryState state,
+        DeviceReads reads) {
     Stream<Node> of(Node restored) {
         return Stream.concat(overwrittenBy(restored).stream(), driftIn(restored));
     }

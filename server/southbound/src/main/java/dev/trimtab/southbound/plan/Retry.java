@@ -8,8 +8,8 @@ import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The second try of a change that may have arrived.
@@ -22,7 +22,8 @@ record Retry(LoggedChange change, Function<Revision, Optional<List<Node>>> saved
         return change.lineage().isUndo()
                 && saved.apply(change.lineage().undone()).stream()
                         .flatMap(List::stream)
-                        .anyMatch(node -> node.kind() == Kind.VALUE && node.path().equals(path));
+                        .anyMatch(
+                                node -> node.kind() == Kind.VALUE && node.path().equals(path));
     }
 
     /** What somebody has edited since the first try takes the place of what that had saved. */

@@ -231,7 +231,12 @@ public final class ComparisonCommands implements Controller {
 
     private String adopt(Command.Adopt adopt) {
         try {
-            services.adoption().commit(context.id(), adopt.present(), adopt.operations(), adopt.authors().after(Adoption.COMMENT));
+            services.adoption()
+                    .commit(
+                            context.id(),
+                            adopt.present(),
+                            adopt.operations(),
+                            adopt.authors().after(Adoption.COMMENT));
             return "";
         } catch (FailureException e) {
             return e.failure() instanceof Failure.Conflict

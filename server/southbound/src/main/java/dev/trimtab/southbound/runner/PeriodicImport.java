@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.runner;
 
-import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.loop.DeviceEvents;
-import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -16,12 +13,15 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.loop.DeviceEvents;
 import dev.trimtab.southbound.loop.Event;
 import dev.trimtab.southbound.observe.Coverage;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
@@ -61,7 +61,11 @@ public final class PeriodicImport {
         try {
             TargetSnapshot stored = stored();
             DeviceConfiguration found = drivers.get().discover(stored).beside(context.claimsOn(stored), stored);
-            return compare(stored, found, commits && !runner.isStopped(), runner.state().watch().events());
+            return compare(
+                    stored,
+                    found,
+                    commits && !runner.isStopped(),
+                    runner.state().watch().events());
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return new Event.DeviceUnread(new Observed.Unknown(
                     e instanceof BackendUnavailableException failure ? Cause.of(failure) : Cause.OTHER,
@@ -71,7 +75,8 @@ public final class PeriodicImport {
         }
     }
 
-    private Event.DeviceRead compare(TargetSnapshot stored, DeviceConfiguration found, boolean commits, DeviceEvents events)
+    private Event.DeviceRead compare(
+            TargetSnapshot stored, DeviceConfiguration found, boolean commits, DeviceEvents events)
             throws BackendRefusedException {
         TargetSnapshot device = found.snapshot(stored);
         if (Nodes.below(device, Instance.root(device.model())).isEmpty()) {
@@ -101,7 +106,11 @@ public final class PeriodicImport {
                             + stored.target() + " --adopt'";
         } else if (!edits.isEmpty() && commits) {
             try {
-                shown = commit(stored, found, stored.revision().equals(Revision.NONE) ? Authors.NONE : events.authorsOf(edits)).orElse(null);
+                shown = commit(
+                                stored,
+                                found,
+                                stored.revision().equals(Revision.NONE) ? Authors.NONE : events.authorsOf(edits))
+                        .orElse(null);
                 edits = List.of();
             } catch (FailureException e) {
                 problem =

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.service;
 
-import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
@@ -30,6 +29,7 @@ import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.control.BackendController;
 import dev.trimtab.southbound.control.Backends;
+import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.hold.Hold;

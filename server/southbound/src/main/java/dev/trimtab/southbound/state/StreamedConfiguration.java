@@ -1,18 +1,17 @@
 package dev.trimtab.southbound.state;
 
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.Content;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.backend.Backend.Reading;
-import dev.trimtab.southbound.backend.ChangeListener;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +38,6 @@ final class StreamedConfiguration {
 
     private boolean isSynced;
     private boolean hasValues;
-
 
     StreamedConfiguration(LoadedModel model, int leavesMax, ChangeWatcher watcher) {
         this.model = model;
@@ -113,9 +111,10 @@ final class StreamedConfiguration {
     private static boolean has(TargetSnapshot configuration, Path leaf, SchemaNode schema, String json) {
         return Nodes.at(configuration, leaf).stream()
                 .findFirst()
-                .map(found -> JsonWriter.text(found.instance().schema(), found.node())
-                        .equals(json))
-                .orElseGet(() -> schema.defaults().stream().map(StateStream::word).anyMatch(StateStream.word(json)::equals));
+                .map(found ->
+                        JsonWriter.text(found.instance().schema(), found.node()).equals(json))
+                .orElseGet(() ->
+                        schema.defaults().stream().map(StateStream::word).anyMatch(StateStream.word(json)::equals));
     }
 
     /** A subscription has sent all values. Those of a later one are compared with them. */

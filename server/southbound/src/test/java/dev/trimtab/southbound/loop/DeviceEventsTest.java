@@ -61,7 +61,8 @@ class DeviceEventsTest {
         after(ALICE);
 
         assertThat(check("a").authors()).isEqualTo("the device names no author");
-        assertThat(after(BOB, "a", "b").authors()).isEqualTo("the device names the author bob, and there may be others");
+        assertThat(after(BOB, "a", "b").authors())
+                .isEqualTo("the device names the author bob, and there may be others");
     }
 
     @Test

@@ -26,8 +26,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StreamedConfigurationTest implements ChangeListener {
-    private static final ServedModel MODEL = ServedModel.of(LoadedModel.load(new ModelDescription(
-            new ModelId("ports", "1.0.0"), "", List.of(new YangSource("ports.yang", """
+    private static final ServedModel MODEL = ServedModel.of(LoadedModel.load(
+            new ModelDescription(new ModelId("ports", "1.0.0"), "", List.of(new YangSource("ports.yang", """
             module ports { namespace urn:ports; prefix p;
               list port { key name; leaf name { type string; } leaf mtu { type uint16; default 1500; }
                 leaf note { type string; } leaf packets { config false; type uint32; } } }""", true)))));

@@ -139,7 +139,8 @@ final class AnsibleInventory {
     /** The variables of a deeper group win. */
     private int depth(Member group, int steps) {
         if (steps > GROUPS_OF_HOST_MAX + 2) {
-            throw new DocumentException(group.line, "the group '" + DeviceSheet.shortened(group.name) + "' is in a cycle");
+            throw new DocumentException(
+                    group.line, "the group '" + DeviceSheet.shortened(group.name) + "' is in a cycle");
         }
         Integer depth = depths.get(group);
         if (depth == null) {

@@ -43,9 +43,12 @@ final class AnsibleYaml {
             switch (key) {
                 case "vars" -> set(List.of(group), value);
                 case "hosts" ->
-                    entries(value).forEach((pattern, variables) -> hosts(pattern, variables)
-                            .forEach(host -> host.addTo(group)));
-                case "children" -> entries(value).forEach((child, content) -> group(child, content).addTo(group));
+                    entries(value)
+                            .forEach((pattern, variables) ->
+                                    hosts(pattern, variables).forEach(host -> host.addTo(group)));
+                case "children" ->
+                    entries(value)
+                            .forEach((child, content) -> group(child, content).addTo(group));
                 // Ansible skips it with a warning, and a host with a wrong indentation is lost.
                 default ->
                     throw new DocumentException(

@@ -192,7 +192,9 @@ final class DeviceTable {
         DeviceSheet.Row row = rows.get(line);
         Integer column =
                 row == null || line == Faults.NO_LINE ? null : columns.of(row).get(field);
-        faults().add(line, (column == null || !sheet.isTable() ? field : "column " + sheet.title(column)) + ": " + cause);
+        faults().add(
+                        line,
+                        (column == null || !sheet.isTable() ? field : "column " + sheet.title(column)) + ": " + cause);
     }
 
     /** The start of a message about a row. */

@@ -49,7 +49,8 @@ final class HostList {
     }
 
     void skip(String setting) {
-        Kind kind = TLS.matcher(setting).find() ? Kind.TLS : LOGIN.matcher(setting).find() ? Kind.LOGIN : Kind.OTHER;
+        Kind kind =
+                TLS.matcher(setting).find() ? Kind.TLS : LOGIN.matcher(setting).find() ? Kind.LOGIN : Kind.OTHER;
         Set<String> names = notTaken.computeIfAbsent(kind, _ -> new TreeSet<>());
         names.add(names.size() < NAMES_MAX && SETTING.matcher(setting).matches() ? setting : "…");
     }
@@ -73,8 +74,8 @@ final class HostList {
             }
         }
         var rows = sheet.columns(header, 1).rows();
-        hosts.forEach(host ->
-                rows.accept(cells.stream().map(cell -> cell.apply(host)).toList(), host.line()));
+        hosts.forEach(
+                host -> rows.accept(cells.stream().map(cell -> cell.apply(host)).toList(), host.line()));
         notes.forEach(sheet::note);
         notTaken.forEach((kind, names) -> sheet.note(kind.note.replace("%s", String.join(", ", names))));
     }

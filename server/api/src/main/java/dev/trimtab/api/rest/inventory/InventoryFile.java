@@ -44,8 +44,11 @@ final class InventoryFile {
             throw Faults.unreadable("the file is encrypted; give the output of 'ansible-inventory --list' instead");
         }
         try {
-            boolean isMeantAsYaml = !TABLE_SIGN.matcher(first).find() && YAML_KEY.matcher(text).find();
-            if (isMeantAsYaml || (YAML_START.matcher(first).lookingAt() && !INI_HOST.matcher(first).lookingAt())) {
+            boolean isMeantAsYaml =
+                    !TABLE_SIGN.matcher(first).find() && YAML_KEY.matcher(text).find();
+            if (isMeantAsYaml
+                    || (YAML_START.matcher(first).lookingAt()
+                            && !INI_HOST.matcher(first).lookingAt())) {
                 return yaml(text);
             }
             return isIni(text, isHeader) ? Optional.of(AnsibleIni.read(text)) : Optional.empty();
@@ -60,10 +63,11 @@ final class InventoryFile {
                 .filter(line -> !AnsibleIni.isSkipped(line) && !AnsibleIni.isSection(line))
                 .limit(1)
                 .map(line -> line.split("[#;]\\s", 2)[0])
-                .anyMatch(line -> !line.contains("=")
-                        && (TABLE_SIGN.matcher(line).find() || isHeader.test(Texts.words(line))));
+                .anyMatch(line ->
+                        !line.contains("=") && (TABLE_SIGN.matcher(line).find() || isHeader.test(Texts.words(line))));
         boolean hasSection = text.lines().anyMatch(AnsibleIni::isSection);
-        boolean hasVariable = text.lines().anyMatch(line -> INI_HOST.matcher(line).lookingAt());
+        boolean hasVariable =
+                text.lines().anyMatch(line -> INI_HOST.matcher(line).lookingAt());
         return hasHeader ? hasSection && hasVariable : hasSection || hasVariable;
     }
 
@@ -82,7 +86,8 @@ final class InventoryFile {
         }
         Optional<HostList> hosts = document instanceof Node.Mapping top ? recognised(top) : Optional.empty();
         if (hosts.isEmpty() && hasKeys) {
-            throw Faults.unreadable("the file is YAML, but has neither Ansible's groups nor gnmic's targets at its top");
+            throw Faults.unreadable(
+                    "the file is YAML, but has neither Ansible's groups nor gnmic's targets at its top");
         }
         return hosts;
     }
@@ -90,7 +95,8 @@ final class InventoryFile {
     private static Optional<HostList> recognised(Node.Mapping top) {
         Map<String, Node> members = top.members();
         if (members.containsKey("loader") && !members.containsKey("targets")) {
-            throw Faults.unreadable("gnmic gets these targets from a loader, and nothing is executed; give its file instead");
+            throw Faults.unreadable(
+                    "gnmic gets these targets from a loader, and nothing is executed; give its file instead");
         }
         if (members.values().stream().anyMatch(AnsibleYaml::isGroup)) {
             return Optional.of(AnsibleYaml.read(top));

@@ -1,9 +1,5 @@
 package dev.trimtab.api.rest.target;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.contract.targets.DriftAuthorDto;
-import dev.trimtab.contract.targets.DriftAuthorsDto;
-import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
@@ -14,6 +10,8 @@ import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.targets.BackendDriftDto;
 import dev.trimtab.contract.targets.BackendHoldDto;
 import dev.trimtab.contract.targets.CorrectionDto;
+import dev.trimtab.contract.targets.DriftAuthorDto;
+import dev.trimtab.contract.targets.DriftAuthorsDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.tree.Edit;
@@ -21,6 +19,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.NaturalOrder;
+import dev.trimtab.southbound.backend.Authors;
 import dev.trimtab.southbound.service.BackendCorrections;
 import dev.trimtab.southbound.service.BackendDrift.VisibleDrift;
 import dev.trimtab.southbound.service.BackendImports;
@@ -30,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Configuration drift of a target's backends: {@code /api/v1/targets/{target}/drift}. */
 public record DriftResource(BackendService backends, Changes changes) {

@@ -110,7 +110,8 @@ final class DeviceTableTest {
                 .containsPattern("passwords are not taken: \\w*password")
                 .containsPattern("TLS settings are not taken: \\S*(certs|verify)")
                 .contains("Other settings are not taken");
-        assertThat(List.of(table.sheet.notes(), table.sheet.samples(), table.devices()).toString())
+        assertThat(List.of(table.sheet.notes(), table.sheet.samples(), table.devices())
+                        .toString())
                 .doesNotContain("sesame");
     }
 

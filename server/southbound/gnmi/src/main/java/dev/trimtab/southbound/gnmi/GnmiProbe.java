@@ -28,7 +28,10 @@ public final class GnmiProbe {
      * @param capabilities null unless an address has answered in gNMI
      * @param certificate that of the last address that was tried, trusted or not; null if it has shown none
      */
-    public record Result(String message, @Nullable Capabilities capabilities, @Nullable Shown certificate) {
+    public record Result(
+            String message,
+            @Nullable Capabilities capabilities,
+            @Nullable Shown certificate) {
         Result(String failure) {
             this(failure, null, null);
         }
@@ -48,7 +51,8 @@ public final class GnmiProbe {
         var result = new Result("there is no address");
         var shown = new AtomicReference<@Nullable X509Certificate>();
         var contexts = new TlsContexts(shown::set);
-        try (var dialer = new NetworkDialer(settings, contexts, credentials, proxies, ANSWER_BYTES_MAX, Runnable::run)) {
+        try (var dialer =
+                new NetworkDialer(settings, contexts, credentials, proxies, ANSWER_BYTES_MAX, Runnable::run)) {
             for (String address : dialer.addresses()) {
                 result = ask(dialer, address, settings.port());
                 X509Certificate certificate = shown.getAndSet(null);

@@ -35,7 +35,8 @@ record LeafChange(LoadedModel model, NormalizedNode before, NormalizedNode after
         var values = new TreeDraft(Nodes.emptyTree(model).newModification());
         write(values, model, change);
         NormalizedNode written = root(values);
-        List<Path> places = Stream.concat(change.removals(), change.updates().stream().map(BackendChange.Update::path))
+        List<Path> places = Stream.concat(
+                        change.removals(), change.updates().stream().map(BackendChange.Update::path))
                 .distinct()
                 .toList();
         PresentTree present = PresentTree.of(model, device.read(places), written);

@@ -186,7 +186,8 @@ final class LeafOperations {
     private void createEmpty(Instance at) throws BackendRefusedException {
         if (at.isEntry()) {
             SchemaNode key = at.schema().keyNodes().getFirst();
-            String text = Objects.requireNonNull(at.path().elements().getLast().keys().get(key.name()));
+            String text =
+                    Objects.requireNonNull(at.path().elements().getLast().keys().get(key.name()));
             update(at.path().child(PathResolver.pathName(key)), key, key.type().parse(text));
             return;
         }
@@ -237,7 +238,8 @@ final class LeafOperations {
         SchemaNode key = list.keyNodes().getFirst();
         return entries.stream()
                 .map(entry -> key.type()
-                        .parse(Objects.requireNonNull(entry.elements().getLast().keys().get(key.name()))))
+                        .parse(Objects.requireNonNull(
+                                entry.elements().getLast().keys().get(key.name()))))
                 .toList();
     }
 

@@ -54,10 +54,13 @@ final class TlsContexts {
         if (trusted.pins().isEmpty() && !new CertificatePins(credentials.text(CertificatePins.FILE)).isValid()) {
             throw credentials.problem(CertificatePins.BAD_LINE);
         }
-        List<String> own = Stream.of("tls.crt", "tls.key").map(credentials::text).toList();
+        List<String> own =
+                Stream.of("tls.crt", "tls.key").map(credentials::text).toList();
         String key = credentials.name() + (trusted.pins().isEmpty() ? "" : "/" + place);
         Made present = made.get(key);
-        if (present == null || !present.trusted().equals(trusted) || !present.own().equals(own)) {
+        if (present == null
+                || !present.trusted().equals(trusted)
+                || !present.own().equals(own)) {
             present = new Made(trusted, own, context(credentials.tls(), trusted.pins()));
             made.put(key, present);
         }

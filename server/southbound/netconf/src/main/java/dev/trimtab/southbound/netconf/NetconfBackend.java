@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.netconf;
 
-import dev.trimtab.southbound.backend.ChangeListener;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.core.port.action.ActionCall;
@@ -15,6 +14,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.ChangeListener;
 import dev.trimtab.southbound.backend.ReportListener;
 import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.netconf.data.DataNode;

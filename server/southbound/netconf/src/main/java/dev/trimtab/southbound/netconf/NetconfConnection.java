@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.netconf;
 
-import dev.trimtab.southbound.backend.ChangeListener;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.ChangeListener;
 import dev.trimtab.southbound.netconf.library.DeviceModule;
 import dev.trimtab.southbound.netconf.library.YangLibrary;
 import dev.trimtab.southbound.netconf.session.LoginRefusedException;

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.rollouts.health;
 
-import dev.trimtab.core.port.alarm.AlarmType;
 import com.google.common.base.Ascii;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
@@ -12,6 +11,7 @@ import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Gap;

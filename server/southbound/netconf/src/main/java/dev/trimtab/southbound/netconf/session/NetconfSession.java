@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.netconf.session;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
 import dev.trimtab.southbound.netconf.xml.MalformedXmlException;
 import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
@@ -17,6 +15,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One session. RPCs run one at a time. Any {@link IOException} ends the session, since replies could no longer be matched to requests. A
@@ -309,7 +309,10 @@ public final class NetconfSession implements AutoCloseable {
 
     /** Closes this session when another one ends. */
     public void closeWith(NetconfSession other) {
-        var _ = other.transport.closed().applyToEither(transport.closed(), ended -> ended).thenRun(this::close);
+        var _ = other.transport
+                .closed()
+                .applyToEither(transport.closed(), ended -> ended)
+                .thenRun(this::close);
     }
 
     /**
