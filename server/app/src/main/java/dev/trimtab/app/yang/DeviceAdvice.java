@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record DeviceAdvice(Models models, YangRepositories repositories) {
     private static final String OPENCONFIG = "openconfig";
 
-    /** @param given the connection's settings as they were written, without defaults */
+    /** Advises on a device. The {@code given} settings of its connection are as they were written, without defaults. */
     public DeviceAdviceDto of(GnmiProbe.Capabilities device, JsonNode given) {
         Announced announced = Announced.of(device.modules().stream()
                 .map(one -> new AnnouncedModuleDto(one.name(), one.version()))
