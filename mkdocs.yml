@@ -63,6 +63,7 @@ nav:
           - how-to/observe-devices.md
           - how-to/share-a-device.md
           - how-to/operate-many-devices.md
+          - how-to/check-the-cables.md
           - how-to/install-machines.md
           - how-to/install-a-cluster.md
           - how-to/deploy-helm-charts.md

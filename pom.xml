@@ -1017,6 +1017,11 @@
       <modules><module>server/features/machines</module></modules>
     </profile>
     <profile>
+      <id>links</id>
+      <activation><file><exists>server/features/links/pom.xml</exists></file></activation>
+      <modules><module>server/features/links</module></modules>
+    </profile>
+    <profile>
       <id>alarms</id>
       <activation><file><exists>server/features/alarms/pom.xml</exists></file></activation>
       <modules><module>server/features/alarms</module></modules>

@@ -318,6 +318,17 @@
       </dependencies>
     </profile>
     <profile>
+      <id>links</id>
+      <activation><file><exists>../features/links/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-links</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>roc</id>
       <activation><file><exists>../features/roc/pom.xml</exists></file></activation>
       <dependencies>

@@ -103,6 +103,7 @@ const OWN: Record<string, string[]> = {
     'waiting /approvals/1',
   ],
   gitops: ['menu Git', 'search /git', 'search /system/git', 'route git'],
+  links: ['route map'],
   loops: ['menu Loops', 'search /loops', 'search /system/loops', 'route loops', 'route loops/:name', 'waiting /loops/tuner'],
   rollouts: [
     'menu Rollouts',

@@ -36,6 +36,7 @@ const PAGES = {
   rollouts: undefined,
   workflows: undefined,
   loops: undefined,
+  map: 'tt-empty',
   people: undefined,
   roles: 'tt-explain-card',
   audit: undefined,

@@ -16,6 +16,7 @@ import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
+import dev.trimtab.feature.links.LinksFeature;
 import dev.trimtab.feature.loops.LoopsFeature;
 import dev.trimtab.feature.machines.MachinesFeature;
 import dev.trimtab.feature.roc.RocFeature;
@@ -89,6 +90,7 @@ public final class FeatureList {
                 p -> new RolloutsFeature(p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()),
                 p -> new CiFeature(p.workflows(), access),
                 p -> new MachinesFeature(p.kernel()),
+                p -> new LinksFeature(p.kernel(), p.features(), p.base().logins(), p.base().proxies()),
                 p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.base().backends(), p.backendService()),
                 p -> new SimsFeature(
                         p.kernel(),

@@ -324,6 +324,8 @@ final class RefusalsTest {
         "POST,   /api/v1/target-imports,                           403, 403",
         "POST,   /api/v1/target-imports/preview,                   403, 403",
         "GET,    /api/v1/alarms/absent,                            404, 404",
+        "GET,    /api/v1/link-sites,                               200, 200",
+        "GET,    /api/v1/links,                                    404, 404",
         "GET,    /api/v1/loops,                                    200, 200",
         "POST,   /api/v1/pending-commits/absent/confirm,           409, 409",
         "POST,   /api/v1/pending-commits/absent/cancel,            409, 409",

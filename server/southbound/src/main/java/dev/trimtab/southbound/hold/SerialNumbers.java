@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.hold;
 
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
@@ -7,10 +9,12 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.PresentTree;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Reads the serial numbers of a device's chassis, by the names in OpenConfig's platform and in {@code ietf-hardware} (RFC 8348). */
 public final class SerialNumbers {
@@ -26,22 +30,23 @@ public final class SerialNumbers {
                     && node.descendant(serial).isPresent();
         }
 
-        Stream<String> serials(LoadedModel model, SchemaNode node, PresentTree present) {
-            return PathResolver.expand(model, node.path().child("component"), present.root()).stream()
-                    .filter(component -> values(model, component, kind, present)
+        Stream<String> serials(LoadedModel model, SchemaNode node, @Nullable NormalizedNode root, Predicate<Path> isVisible) {
+            return PathResolver.expand(model, node.path().child("component"), root).stream()
+                    .filter(component -> values(model, component, kind, root, isVisible)
                             .anyMatch(value -> value instanceof QName identity
                                     && identity.getLocalName().equalsIgnoreCase("chassis")))
-                    .flatMap(chassis -> values(model, chassis, serial, present))
+                    .flatMap(chassis -> values(model, chassis, serial, root, isVisible))
                     .map(value -> value.toString().strip())
                     .filter(number -> !number.isEmpty());
         }
 
-        private static Stream<Object> values(LoadedModel model, Match component, Path leaf, PresentTree present) {
+        private static Stream<Object> values(LoadedModel model, Match component, Path leaf, @Nullable NormalizedNode root, Predicate<Path> isVisible) {
             Path path = component.instance().path();
             for (var element : leaf.elements().subList(1, leaf.elements().size())) {
                 path = path.child(element);
             }
-            return PathResolver.expand(model, path, present.root()).stream()
+            return PathResolver.expand(model, path, root).stream()
+                    .filter(found -> isVisible.test(found.instance().path()))
                     .map(found -> found.node().body());
         }
     }
@@ -58,10 +63,25 @@ public final class SerialNumbers {
                 .flatMap(top -> INVENTORIES.stream()
                         .filter(inventory -> inventory.isAt(top))
                         .flatMap(inventory -> reads.optional(() -> reads.withState(model, top)).stream()
-                                .flatMap(present -> inventory.serials(model, top, present))))
+                                .flatMap(present -> inventory.serials(model, top, present.root(), _ -> true))))
                 .distinct()
                 .toList();
         reads.requireUnthrottled();
         return numbers;
+    }
+
+    /** Returns the numbers in a target's reported state that its reader sees. It asks no device. */
+    public static List<String> reported(VisibleTarget target) {
+        LoadedModel model = target.model();
+        return model.root().children().stream()
+                .flatMap(top -> INVENTORIES.stream()
+                        .filter(inventory -> inventory.isAt(top))
+                        .flatMap(inventory -> inventory.serials(
+                                model,
+                                top,
+                                target.view().around(target.resolve(top.path()).id(), Content.ALL),
+                                target.visibility()::visible)))
+                .distinct()
+                .toList();
     }
 }

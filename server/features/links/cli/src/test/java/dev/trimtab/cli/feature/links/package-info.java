@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.cli.feature.links;
+
+import org.jspecify.annotations.NullMarked;

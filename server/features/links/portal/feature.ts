@@ -1,0 +1,16 @@
+import { Extension } from '@portal/ui/extension';
+
+export const FEATURE: Extension = {
+  routes: [{ path: 'map', title: 'Map', loadComponent: () => import('./sites').then(m => m.SitesPage) }],
+  menu: [
+    {
+      group: 'Operate',
+      rank: 22,
+      name: 'Map',
+      link: '/map',
+      lists: '/api/v1/link-sites?limit=1',
+      isUnlisted: true,
+      words: 'topology cables links lldp neighbours serial',
+    },
+  ],
+};

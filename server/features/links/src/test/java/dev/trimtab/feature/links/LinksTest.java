@@ -1,0 +1,313 @@
+package dev.trimtab.feature.links;
+
+import static dev.trimtab.feature.links.Lab.links;
+import static dev.trimtab.feature.links.Lab.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.fixtures.netbox.SimulatedNetBox;
+import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each test has a site of its own on one server. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LinksTest {
+    private Lab lab;
+
+    @BeforeAll
+    void start(@TempDir java.nio.file.Path folder) {
+        lab = new Lab(folder);
+        ObjectNode model = Json.object();
+        new ProvisioningPlugin().describe().sources().forEach(source -> model.withArrayProperty("source")
+                .addObject()
+                .put("file-name", source.fileName())
+                .put("implemented", source.implemented())
+                .put("text", source.text()));
+        ok(lab.rest.put("/api/v1/models/provisioning/1.0.0", model.toString().replace("'", "\\u0027")));
+        lab.target("plans", "provisioning", "none");
+        ok(lab.rest.patch("/api/v1/targets/plans/data", """
+                {'organisation': [{'name': 'o', 'domain': 'example.org'}], 'device-type': [
+                  {'name': 'switch', 'manufacturer': 'm', 'model': 's', 'interface': [{'name': 'Ethernet1'}, {'name': 'Ethernet2'}]},
+                  {'name': 'panel', 'manufacturer': 'm', 'model': 'p', 'interface': [
+                    {'name': 'r', 'type': 'lc', 'panel-side': 'rear', 'positions': 2},
+                    {'name': 'f1', 'type': 'lc', 'panel-side': 'front', 'rear-port': 'r'},
+                    {'name': 'f2', 'type': 'lc', 'panel-side': 'front', 'rear-port': 'r', 'rear-position': 2}]}]}"""));
+    }
+
+    @AfterAll
+    void stop() {
+        lab.close();
+    }
+
+    @Test
+    void linkThatBothEndsReportIsDrawnOnce() {
+        lab.switches("a", "a-1", "a-2");
+        lab.switches("far", "far-1");
+        lab.plug("a-1", 1, "a-2", 2);
+        lab.plug("a-1", 2, "far-1", 1);
+        lab.hear("a-2", 3, "{'system-name': '<b>phone</b>\\n', 'port-id': 'wan'}");
+
+        JsonNode map = lab.map("a");
+
+        assertThat(links(map))
+                .containsExactlyInAnyOrder("a-1 Ethernet1 - a-2 Ethernet2", "a-1 Ethernet2 - far-1 Ethernet1", "a-2 Ethernet3 - ?<b>phone</b> wan");
+        assertThat(map.at("/devices/0/serials/0").asText()).isEqualTo("SN-a-1");
+        assertThat(ok(lab.rest.get("/api/v1/link-sites")).findValuesAsText("name")).contains("a", "far").doesNotContain("none");
+        assertThat(lab.rest.get("/api/v1/links?site=absent").status()).isEqualTo(404);
+    }
+
+    /** The script {@code record-lldpd.sh} has made the file. A port with an alias announces its name, and any other its MAC address. */
+    @Test
+    void identifiersOfLldpdAreUnderstood() throws IOException {
+        var said = new Properties();
+        try (var file = Objects.requireNonNull(LinksTest.class.getResourceAsStream("/lldpd.txt"))) {
+            said.load(file);
+        }
+        lab.switches("real", "left", "right");
+        for (String host : List.of("left", "right")) {
+            lab.set(host, "/lldp/state", "{'chassis-id': '" + said.getProperty(host + ".local-chassis.chassis.mac") + "'}");
+            for (int port = 1; port <= 2; port++) {
+                String at = host + ".lldp.Ethernet" + port + ".";
+                lab.hear(host, port, "{'system-name': '%s', 'chassis-id': '%s', 'port-id': '%s', 'port-description': '%s'}".formatted(
+                        said.getProperty(at + "chassis.name"),
+                        said.getProperty(at + "chassis.mac"),
+                        said.getProperty(at + "port.ifname", said.getProperty(at + "port.mac")),
+                        said.getProperty(at + "port.descr")));
+            }
+        }
+
+        assertThat(links(lab.map("real"))).containsExactlyInAnyOrder("left Ethernet1 - right Ethernet2", "left Ethernet2 - right Ethernet1");
+    }
+
+    @Test
+    void neighbourAtAPortThatIsDownIsNoLink() {
+        lab.switches("b", "b-1");
+        lab.hear("b-1", 1, "{'system-name': 'gone', 'port-id': 'eth0'}");
+        lab.set("b-1", "/interfaces", "{'interface': [{'name': 'Ethernet1', 'oper-status': 'down'}]}");
+
+        assertThat(links(lab.map("b"))).isEmpty();
+        assertThat(lab.map("b").at("/devices/0/portsDown").asInt()).isOne();
+    }
+
+    @Test
+    void nameOfATargetWithAnotherChassisIsNotThatTarget() {
+        lab.switches("c", "c-1", "c-2");
+        lab.hear("c-1", 1, "{'system-name': 'c-2', 'chassis-id': 'other', 'port-id': 'Et1'}");
+        lab.hear("c-1", 2, "{'system-name': 'C-2', 'port-id': '02:00:00:00:00:01', 'port-description': 'uplink'}");
+        lab.hear("c-2", 3, "{'chassis-id': 'id-c-1', 'port-id': 'Ethernet2'}");
+
+        assertThat(links(lab.map("c"))).containsExactlyInAnyOrder("c-1 Ethernet1 - ?c-2 Et1", "c-1 Ethernet2 - c-2 Ethernet3");
+    }
+
+    @Test
+    void moduleOfTheIeeeNeedsNoHintAndAnyOtherOneDoes() {
+        lab.model("ieee", "ieee802-dot1ab-lldp");
+        lab.model("vendor", "vendor");
+        lab.target("d-1", "ieee", "d");
+        lab.target("d-2", "vendor", "d");
+        lab.report("d-1", Lab.json("""
+                {'lldp': {'port': [{'name': 'p1', 'dest-mac-address': 'm', 'remote-systems-data': [
+                  {'time-mark': 1, 'remote-index': 1, 'system-name': 'pc', 'port-id': 'eth0'},
+                  {'time-mark': 1, 'remote-index': 2, 'system-name': 'phone', 'port-id': 'wan'}]}]}}"""));
+        lab.report("d-2", Lab.json("{'peer': [{'at': 'x1', 'host': 'd-1', 'port': 'p2'}]}"));
+        assertThat(links(lab.map("d"))).containsExactlyInAnyOrder("d-1 p1 - ?pc eth0", "d-1 p1 - ?phone wan");
+
+        String hint = "{'hint': [{'model': 'vendor', 'path': '/peer', 'lldp': {'local-port': 'at', 'system-name': 'host', 'port-id': '%s'}}]}";
+        ok(lab.rest.patch("/api/v1/targets/system/data?path=/system/hints", hint.formatted("port")));
+        assertThat(links(lab.map("d"))).contains("d-2 x1 - d-1 p2");
+
+        ok(lab.rest.patch("/api/v1/targets/system/data?path=/system/hints", hint.formatted("prot")));
+        assertThat(lab.map("d").findValuesAsText("gap")).containsExactly("the hint for LLDP names /peer/prot, which is no leaf of its model");
+    }
+
+    @Test
+    void hiddenFarEndLooksUnmanagedAndAHiddenPlanGivesNoFindings() {
+        pair("e");
+        lab.switches("e", "umbrella");
+        lab.plug("umbrella", 1, "e-1", 3);
+
+        JsonNode map = ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/links?site=e", ""));
+
+        assertThat(links(map)).containsExactly("umbrella Ethernet1 - ?e-1.example.org Et3");
+        assertThat(map.path("plans")).isEmpty();
+        assertThat(map.toString()).doesNotContain("SN-e-1", "e-2", "verdict");
+        assertThat(lab.rest.sendAs(RestFixture.basic("nobody"), "GET", "/api/v1/links?site=e", "").status()).isEqualTo(404);
+        assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/link-sites", "")).findValuesAsText("devices"))
+                .containsExactly("1");
+    }
+
+    /** Plans and builds two switches with two cables, of which the second runs through two patch panels. */
+    private void pair(String site) {
+        lab.switches(site, site + "-1", site + "-2");
+        ok(lab.rest.patch("/api/v1/targets/plans/data", """
+                {'site': [{'name': 'S', 'organisation': 'o', 'device': [
+                  {'name': 'S-1', 'type': 'switch', 'role': 'r', 'serial-number': 'SN-S-1'},
+                  {'name': 'S-2', 'type': 'switch', 'role': 'r', 'serial-number': 'SN-S-2'},
+                  {'name': 'p1', 'type': 'panel', 'role': 'r'}, {'name': 'p2', 'type': 'panel', 'role': 'r'}], 'cable': [
+                  {'name': 'c1', 'a': {'device': 'S-1', 'interface': 'Ethernet1'}, 'b': {'device': 'S-2', 'interface': 'Ethernet1'}},
+                  {'name': 'c2', 'a': {'device': 'S-1', 'interface': 'Ethernet2'}, 'b': {'device': 'p1', 'interface': 'f2'}},
+                  {'name': 'c3', 'a': {'device': 'p1', 'interface': 'r'}, 'b': {'device': 'p2', 'interface': 'r'}},
+                  {'name': 'c4', 'a': {'device': 'p2', 'interface': 'f2'}, 'b': {'device': 'S-2', 'interface': 'Ethernet2'}}]}]}
+                """.replace("'S", "'" + site).replace("'" + site + "N-S", "'SN-" + site)));
+        ok(lab.rest.patch(Lab.SETTINGS, "{'plan': [{'name': '%1$s', 'selector': 'site=%1$s', 'site': '%1$s', 'target': 'plans'}]}".formatted(site)));
+        lab.plug(site + "-1", 1, site + "-2", 1);
+        lab.plug(site + "-1", 2, site + "-2", 2);
+        assertThat(lab.findings(site)).isEmpty();
+    }
+
+    @Test
+    void twoSwappedCablesAreOneFindingAndOneAlarm() throws InterruptedException {
+        pair("f");
+        lab.plug("f-1", 1, "f-2", 2);
+        lab.plug("f-1", 2, "f-2", 1);
+
+        assertThat(lab.findings("f")).singleElement().asString()
+                .startsWith("misplaced: Two cables are swapped. Exchange the plugs in f-1 Ethernet")
+                .contains("f-1 Ethernet1", "f-1 Ethernet2", "f-2 Ethernet1", "f-2 Ethernet2");
+        assertThat(lab.map("f").path("links").findValuesAsText("verdict")).containsExactly("misplaced", "misplaced");
+        Alarms alarms = alarms();
+        assertThat(alarms.of("f-1")).singleElement().satisfies(alarm -> {
+            assertThat(alarm.delay()).hasMinutes(5);
+            assertThat(alarm.text()).doesNotContain("f-2");
+        });
+        assertThat(ok(lab.rest.get("/api/v1/link-sites")).path("sites").valueStream())
+                .anyMatch(site -> site.path("name").asText().equals("f") && site.path("findings").asInt() == 1);
+
+        AlarmId raised = alarms.of("f-1").getFirst().id();
+        assertThat(alarms.kept).noneMatch(keeps -> keeps.test(raised));
+        lab.report("f-1", null);
+        lab.report("f-2", null);
+        assertThat(alarms().kept).as("what was not read is not mended").anyMatch(keeps -> keeps.test(raised));
+    }
+
+    @Test
+    void cableIsMissingOnlyIfBothEndsListen() {
+        pair("g");
+        lab.unplug("g-1", 1);
+        assertThat(lab.findings("g")).as("one end still hears the other").isEmpty();
+
+        lab.unplug("g-2", 1);
+        assertThat(lab.findings("g")).containsExactly("missing: g-1 Ethernet1 should lead to g-2 Ethernet1, but neither port has a neighbour.");
+
+        lab.set("g-2", "/lldp/interfaces/interface/0/state", "{'enabled': false}");
+        assertThat(lab.findings("g")).singleElement().asString().startsWith("unknown").contains("g-2 Ethernet1 is not known to run LLDP");
+
+        lab.set("g-2", "/lldp/interfaces/interface/0/state", "{'enabled': true}");
+        lab.set("g-2", "/lldp/state", "{'enabled': false}");
+        assertThat(lab.findings("g")).singleElement().asString().startsWith("unknown");
+
+        lab.report("g-2", null);
+        assertThat(lab.findings("g")).hasSize(2).allMatch(text -> text.startsWith("unknown"));
+    }
+
+    @Test
+    void movedAndAdditionalCablesAndOtherDevicesAreFound() {
+        pair("h");
+        lab.unplug("h-2", 1);
+        lab.plug("h-1", 1, "h-2", 3);
+        lab.hear("h-1", 3, "{'system-name': 'laptop', 'port-id': 'eth0'}");
+        lab.set("h-1", "/components/component/0/state", "{'serial-no': 'SN-h-2'}");
+        lab.set("h-2", "/components/component/0/state", "{'serial-no': 'new'}");
+
+        assertThat(lab.findings("h")).containsExactlyInAnyOrder(
+                "misplaced: h-1 Ethernet1 should lead to h-2 Ethernet1, but h-1 Ethernet1 leads to h-2 Ethernet3.",
+                "unplanned: h-1 Ethernet3 leads to laptop eth0, and the plan has no such cable.",
+                "misplaced: h-1 should have the serial number SN-h-1, but has SN-h-2, which is planned for h-2.",
+                "missing: h-2 should have the serial number SN-h-2, but has new.");
+    }
+
+    @Test
+    void plannedEquipmentRaisesNoAlarm() throws InterruptedException {
+        pair("i");
+        lab.unplug("i-1", 2);
+        lab.unplug("i-2", 2);
+        assertThat(alarms().of("i-1")).hasSize(1);
+
+        ok(lab.rest.patch("/api/v1/targets/plans/data", "{'site': [{'name': 'i', 'cable': [{'name': 'c3', 'status': 'planned'}]}]}"));
+
+        assertThat(lab.findings("i")).singleElement().asString().startsWith("missing");
+        assertThat(alarms().of("i-1")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"site in, plans, selector", "site=a, absent, no target of the model provisioning"})
+    void planThatCouldNeverWorkIsRefused(String selector, String target, String cause) {
+        var answer = lab.rest.patch(
+                Lab.SETTINGS, "{'plan': [{'name': 'bad', 'selector': '%s', 'site': 's', 'target': '%s'}]}".formatted(selector, target));
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.text()).contains(cause);
+    }
+
+    @Test
+    void planInNetBoxIsCompared() throws IOException {
+        try (var netbox = new SimulatedNetBox();
+                var site = new NetBoxSite(netbox, lab)) {
+            site.checkPlan();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Gi0/1, GigabitEthernet0/1, true", "Te0/1, GigabitEthernet0/1, false", "eth1, eth11, false", "1, eth1, false"})
+    void shortNameOfAPortIsThatPort(String one, String other, boolean isSame) {
+        assertThat(Names.isSamePort(one, other)).isEqualTo(isSame);
+    }
+
+    private Alarms alarms() throws InterruptedException {
+        var alarms = new Alarms();
+        lab.feature.alarms().getFirst().check(alarms);
+        return alarms;
+    }
+
+    private static final class Alarms implements Findings {
+        private final List<Finding> raised = new ArrayList<>();
+        private final List<Predicate<AlarmId>> kept = new ArrayList<>();
+
+        List<Finding> of(String target) {
+            return raised.stream().filter(one -> one.id().target().value().equals(target)).toList();
+        }
+
+        @Override
+        public void raise(Finding finding) {
+            raised.add(finding);
+        }
+
+        @Override
+        public void explain(AlarmId cause, AlarmId effects) {
+            throw new AssertionError("no alarm of this source causes another");
+        }
+
+        @Override
+        public void keep(Predicate<AlarmId> unknown) {
+            kept.add(unknown);
+        }
+
+        @Override
+        public void keepBriefly(Predicate<AlarmId> unknown) {
+            kept.add(unknown);
+        }
+
+        @Override
+        public boolean isRaised(AlarmId id) {
+            return false;
+        }
+    }
+}
