@@ -64,6 +64,7 @@ nav:
           - how-to/share-a-device.md
           - how-to/operate-many-devices.md
           - how-to/check-the-cables.md
+          - how-to/follow-netbox.md
           - how-to/install-machines.md
           - how-to/install-a-cluster.md
           - how-to/deploy-helm-charts.md

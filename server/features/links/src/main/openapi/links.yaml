@@ -36,8 +36,46 @@ paths:
           description: What the devices have reported, as far as the caller may read it. No device is asked.
           content:
             application/json: {schema: {$ref: '#/components/schemas/LinkMap'}}
+  /api/v1/netbox-filters:
+    get:
+      operationId: listNetBoxFilters
+      x-right: known
+      tags: [links]
+      summary: List the filters that keep targets in step with NetBox, with their last polls
+      responses:
+        <<: *read
+        '200':
+          description: Those that the caller may read, if they may also read all of /system/targets.
+          content:
+            application/json:
+              schema:
+                title: NetBoxFilters
+                type: object
+                required: [filters]
+                properties:
+                  filters: {type: array, items: {$ref: '#/components/schemas/NetBoxFilter'}}
 components:
   schemas:
+    NetBoxFilter:
+      type: object
+      required: [name, dryRun, steps]
+      properties:
+        name: {type: string}
+        dryRun: {type: boolean}
+        polled: {type: string, format: date-time, description: Absent before the first poll.}
+        problem: {type: string, description: Why the last poll has failed.}
+        steps:
+          type: array
+          description: What the last poll has found to do.
+          items:
+            title: NetBoxStep
+            type: object
+            required: [device, outcome, text]
+            properties:
+              device: {type: string}
+              outcome: {type: string, enum: [committed, requested, refused, would-commit, would-request]}
+              text: {type: string}
+              request: {type: string, description: The id of its change request.}
     LinkSite:
       type: object
       required: [name, devices, unread, portsDown, drifted, alarms, findings]

@@ -326,6 +326,7 @@ final class RefusalsTest {
         "GET,    /api/v1/alarms/absent,                            404, 404",
         "GET,    /api/v1/link-sites,                               200, 200",
         "GET,    /api/v1/links,                                    404, 404",
+        "GET,    /api/v1/netbox-filters,                           200, 200",
         "GET,    /api/v1/loops,                                    200, 200",
         "POST,   /api/v1/pending-commits/absent/confirm,           409, 409",
         "POST,   /api/v1/pending-commits/absent/cancel,            409, 409",

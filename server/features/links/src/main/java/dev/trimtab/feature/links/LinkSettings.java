@@ -1,16 +1,20 @@
 package dev.trimtab.feature.links;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The settings below {@code /system/links}. */
-record LinkSettings(List<Pairing> plans) {
+record LinkSettings(List<Pairing> plans, List<Filter> filters) {
     static final Path PATH = Path.parse("/system/links");
+    static final Path TARGETS = Path.parse("/system/targets");
 
     record NetBox(String url, String credentials, Duration interval) {}
 
@@ -18,6 +22,56 @@ record LinkSettings(List<Pairing> plans) {
     record Pairing(String name, String selector, String site, Duration delay, @Nullable TargetId target, @Nullable NetBox netbox) {
         Path entry() {
             return PATH.child(new PathElement("plan", Map.of("name", name)));
+        }
+    }
+
+    /** Some of NetBox's devices, and what their targets are like. */
+    record Filter(
+            String name,
+            NetBox netbox,
+            List<String> sites,
+            List<String> roles,
+            List<String> platforms,
+            List<String> tags,
+            List<String> status,
+            String model,
+            String version,
+            String credentials,
+            String protocol,
+            @Nullable Integer port,
+            List<String> networks,
+            boolean dryRun) {
+        Path entry() {
+            return PATH.child(new PathElement("filter", Map.of("name", name)));
+        }
+
+        /** No account has a colon in its name. */
+        String author() {
+            return "netbox:" + name;
+        }
+
+        boolean isNetconf() {
+            return protocol.equals("netconf");
+        }
+
+        int portOrDefault() {
+            return Objects.requireNonNullElse(port, isNetconf() ? 830 : 9339);
+        }
+
+        /** Slugs have no character that a query would have to escape. */
+        String query() {
+            return Map.of("site", sites, "role", roles, "platform", platforms, "tag", tags, "status", status).entrySet().stream()
+                    .flatMap(one -> one.getValue().stream().map(value -> "&" + one.getKey() + "=" + value))
+                    .collect(Collectors.joining());
+        }
+
+        /** NetBox ignores a filter that it does not know, and then answers with everything. */
+        boolean matches(JsonNode device) {
+            return Map.of("/site/slug", sites, "/role/slug", roles, "/platform/slug", platforms, "/status/value", status)
+                            .entrySet()
+                            .stream()
+                            .allMatch(one -> one.getValue().isEmpty() || one.getValue().contains(device.at(one.getKey()).asText()))
+                    && device.path("tags").findValuesAsText("slug").containsAll(tags);
         }
     }
 }

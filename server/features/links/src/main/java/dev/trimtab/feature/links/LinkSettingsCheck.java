@@ -20,8 +20,6 @@ import java.util.function.BiConsumer;
 
 /** Refuses a new or changed entry of {@code /system/links} that could never work, or that gives its author more than they have. */
 record LinkSettingsCheck(SystemSection<LinkSettings> section, Authorizer authorizer) implements AdmissionCheck {
-    private static final Path TARGETS = Path.parse("/system/targets");
-
     @Override
     public Check place() {
         return Check.SETTINGS;
@@ -39,6 +37,11 @@ record LinkSettingsCheck(SystemSection<LinkSettings> section, Authorizer authori
         for (LinkSettings.Pairing plan : after.plans()) {
             if (!before.plans().contains(plan)) {
                 problem(plan, write).ifPresent(problem -> refuse.accept(plan.entry(), problem));
+            }
+        }
+        for (LinkSettings.Filter filter : after.filters()) {
+            if (!before.filters().contains(filter)) {
+                lackOfRight(write).ifPresent(problem -> refuse.accept(filter.entry(), problem));
             }
         }
         return Verdict.ofSettings(violations);
@@ -66,8 +69,8 @@ record LinkSettingsCheck(SystemSection<LinkSettings> section, Authorizer authori
     /** Whoever may add targets can send any credentials to any address already. */
     private Optional<String> lackOfRight(Write write) {
         return !write.source().is(Source.Trait.INTERACTIVE)
-                        || authorizer.effective(write.command().principal(), write.command().right(), TargetId.SYSTEM).allows(TARGETS)
+                        || authorizer.effective(write.command().principal(), write.command().right(), TargetId.SYSTEM).allows(LinkSettings.TARGETS)
                 ? Optional.empty()
-                : Optional.of("an entry with a NetBox uses the server's credentials, so it needs the right to change " + TARGETS);
+                : Optional.of("an entry with a NetBox uses the server's credentials, so it needs the right to change " + LinkSettings.TARGETS);
     }
 }

@@ -12,9 +12,10 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import java.util.List;
 
-/** Draws the network from LLDP, and compares it with its plans. See ADR 164. */
+/** Draws the network from LLDP, compares it with its plans, and keeps targets in step with NetBox. See ADRs 164 and 165. */
 public final class LinksFeature implements Feature {
     private final Kernel kernel;
     private final FeaturePorts features;
@@ -23,8 +24,9 @@ public final class LinksFeature implements Feature {
     private final Directory directory;
     final Plans plans;
     private final PlanAlarms alarms;
+    final Follower follower;
 
-    public LinksFeature(Kernel kernel, FeaturePorts features, CredentialSource logins, Proxies proxies) {
+    public LinksFeature(Kernel kernel, FeaturePorts features, ChangeRequests requests, CredentialSource logins, Proxies proxies) {
         this.kernel = kernel;
         this.features = features;
         settings = SystemSection.of(kernel.targets(), "links", LinkSettings.class);
@@ -32,6 +34,7 @@ public final class LinksFeature implements Feature {
         directory = new Directory(kernel);
         plans = new Plans(kernel, settings, netbox);
         alarms = new PlanAlarms(kernel, directory, plans);
+        follower = new Follower(kernel, settings, netbox, logins, requests);
     }
 
     @Override
@@ -51,18 +54,19 @@ public final class LinksFeature implements Feature {
 
     @Override
     public List<Controller> controllers() {
-        return List.of(plans.controller());
+        return List.of(plans.controller(), follower.controller());
     }
 
     @Override
     public List<AlarmSource> alarms() {
-        return List.of(alarms);
+        return List.of(alarms, follower);
     }
 
     @Override
     public void routes(RestApi api) {
         api.routes().answer(LinksApi.LIST_LINK_SITES, call -> resource(call).sites(alarms.differences()));
         api.routes().answer(LinksApi.GET_LINKS, call -> resource(call).map());
+        api.routes().answer(LinksApi.LIST_NET_BOX_FILTERS, follower::list);
     }
 
     private MapResource resource(Call<?> call) {

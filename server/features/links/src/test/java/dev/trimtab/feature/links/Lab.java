@@ -63,7 +63,7 @@ final class Lab implements AutoCloseable {
     Lab(java.nio.file.Path folder) {
         List<LinksFeature> made = new ArrayList<>();
         rest = new RestFixture(folder, List.of(p -> {
-            made.add(new LinksFeature(p.kernel(), p.features(), name -> credentials.getOrDefault(name, Credentials.of(name, Map.of())), Proxies.NONE));
+            made.add(new LinksFeature(p.kernel(), p.features(), p.changeRequests(), name -> credentials.getOrDefault(name, Credentials.of(name, Map.of())), Proxies.NONE));
             return made.getFirst();
         }));
         feature = made.getFirst();

@@ -258,10 +258,11 @@ class LinksTest {
     }
 
     @Test
-    void planInNetBoxIsCompared() throws IOException {
+    void planInNetBoxIsComparedAndTargetsFollowIt() throws IOException {
         try (var netbox = new SimulatedNetBox();
                 var site = new NetBoxSite(netbox, lab)) {
             site.checkPlan();
+            site.checkFilter();
         }
     }
 

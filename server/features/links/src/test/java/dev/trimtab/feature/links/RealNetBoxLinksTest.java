@@ -17,6 +17,7 @@ class RealNetBoxLinksTest {
                 var lab = new Lab(folder);
                 var site = new NetBoxSite(netbox, lab)) {
             site.checkPlan();
+            site.checkFilter();
         }
     }
 }

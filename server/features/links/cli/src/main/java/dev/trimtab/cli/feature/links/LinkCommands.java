@@ -35,6 +35,8 @@ public final class LinkCommands implements FeatureCommands {
     private static void links(Declaration links) {
         links.describe("Lists the cables that devices report by LLDP, and compares them with the plan.");
         list(links);
+        links.verb("filters", "Shows what the last polls of NetBox have done to targets, or would do in a dry run.")
+                .prints(_ -> Call.of(LinksApi.LIST_NET_BOX_FILTERS), LinkText::filters);
     }
 
     private static void list(Declaration list) {

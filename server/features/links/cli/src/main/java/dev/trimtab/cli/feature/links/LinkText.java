@@ -5,6 +5,8 @@ import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.links.CabledLinkDto;
 import dev.trimtab.contract.links.LinkDeviceDto;
 import dev.trimtab.contract.links.LinkMapDto;
+import dev.trimtab.contract.links.NetBoxFilterDto;
+import dev.trimtab.contract.links.NetBoxFiltersDto;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,5 +41,19 @@ final class LinkText {
             map.checks().forEach(check -> notes.addIf(!check.verdict().equals("as-planned"), "{}: {}", check.verdict(), check.text()));
         }
         return table.and().addAll(notes.toList()).toList();
+    }
+
+    static List<String> filters(NetBoxFiltersDto all) {
+        var table = new Table("filter", "polled", "device", "outcome", "step", "request");
+        for (NetBoxFilterDto filter : all.filters()) {
+            if (filter.problem() != null) {
+                table.row(filter.name(), filter.polled(), "", "failed", filter.problem(), "");
+            } else if (filter.steps().isEmpty()) {
+                table.row(filter.name(), filter.polled(), "", filter.polled() == null ? "not polled yet" : "nothing to do", "", "");
+            }
+            filter.steps().forEach(step ->
+                    table.row(filter.name(), filter.polled(), step.device(), step.outcome(), step.text(), step.request()));
+        }
+        return table.lines();
     }
 }

@@ -1,0 +1,206 @@
+package dev.trimtab.feature.links;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.type.IpPrefix;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what has to change so that the targets of one filter agree with NetBox's answer. It commits nothing. See ADR 165. Used once. */
+final class FollowedTargets {
+    /** Marks the targets of a filter with its name. A target without it belongs to a person. */
+    private static final String OWNER = "netbox/filter";
+
+    private static final List<String> LABELS = List.of("site", "role", "platform");
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,62}");
+    private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(false, false, Content.CONFIG, 0);
+
+    private final LinkSettings.Filter filter;
+    private final Map<String, JsonNode> targets = new TreeMap<>();
+    private final Set<String> guarded;
+    private final Map<String, String> byAddress = new HashMap<>();
+    private final List<Step> steps = new ArrayList<>();
+
+    enum Way {
+        COMMIT,
+        REQUEST,
+        REFUSE
+    }
+
+    /** One thing to do for a device. A refusal has no operations, and its text is the cause. */
+    record Step(String device, Way way, String text, List<Operation> operations) {}
+
+    private FollowedTargets(LinkSettings.Filter filter, TargetView system) {
+        this.filter = filter;
+        var whole = new VisibleTarget(system, Visibility.ALL);
+        Function<String, JsonNode> section = name -> whole.find(Path.parse("/system/" + name), Content.CONFIG, false).stream()
+                .findFirst()
+                .map(match -> Json.read(whole.json(match, CONFIGURED)))
+                .orElseGet(Json::object);
+        for (JsonNode target : section.apply("targets").path("target")) {
+            targets.put(target.path("name").asText(), target);
+            if (label(target, OWNER).equals(filter.name())) {
+                byAddress.put(canonical(target.at("/connection/address").asText()), target.path("name").asText());
+            }
+        }
+        List<JsonNode> rules = Stream.of("roles", "services", "approvals", "git").map(section).toList();
+        guarded = LABELS.stream().filter(label -> rules.stream().anyMatch(one -> uses(one, label))).collect(Collectors.toSet());
+    }
+
+    static List<Step> steps(LinkSettings.Filter filter, TargetView system, List<JsonNode> answer) {
+        var plan = new FollowedTargets(filter, system);
+        Map<String, List<JsonNode>> devices = answer.stream()
+                .filter(filter::matches)
+                .collect(Collectors.groupingBy(
+                        device -> device.path("name").asText("#" + device.path("id")).toLowerCase(Locale.ROOT),
+                        TreeMap::new,
+                        Collectors.toList()));
+        devices.forEach(plan::follow);
+        plan.removals(devices.keySet());
+        return plan.steps;
+    }
+
+    /** A template that has labels and this word may use it. A doubt costs only a request. */
+    private static boolean uses(JsonNode rules, String label) {
+        Predicate<String> hasWord = Pattern.compile("\\b" + label + "\\b").asPredicate();
+        return rules.findValues("label").stream().flatMap(JsonNode::valueStream).anyMatch(one -> one.asText().startsWith(label + "="))
+                || rules.findValuesAsText("selector").stream().anyMatch(hasWord)
+                || rules.findValuesAsText("template").stream().anyMatch(text -> text.contains("labels") && hasWord.test(text));
+    }
+
+    private static String label(JsonNode target, String name) {
+        return target.path("label")
+                .valueStream()
+                .filter(label -> label.path("name").asText().equals(name))
+                .map(label -> label.path("value").asText())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String canonical(String address) {
+        IpPrefix parsed = IpPrefix.parse(address);
+        return parsed == null ? address : parsed.address();
+    }
+
+    private static Path entry(String name) {
+        return LinkSettings.TARGETS.child(new PathElement("target", Map.of("name", name)));
+    }
+
+    private void follow(String name, List<JsonNode> devices) {
+        JsonNode device = devices.getFirst();
+        JsonNode target = targets.get(name);
+        String address = canonical(device.at("/primary_ip/address").asText().replaceFirst("/.*", ""));
+        Optional<String> refusal = devices.size() > 1 ? Optional.of("several devices have this name") : refusal(name, target, address);
+        if (refusal.isPresent()) {
+            steps.add(new Step(Finding.printable(name, 100), Way.REFUSE, refusal.get(), List.of()));
+        } else if (target == null) {
+            add(name, device, address);
+        } else {
+            update(name, target, device, address);
+        }
+    }
+
+    private Optional<String> refusal(String name, @Nullable JsonNode target, String address) {
+        IpPrefix host = IpPrefix.parse(address);
+        if (!NAME.matcher(name).matches() || name.equals(TargetId.SYSTEM.value())) {
+            return Optional.of("its name cannot be that of a target");
+        } else if (target != null && !label(target, OWNER).equals(filter.name())) {
+            return Optional.of("a target of this name was not added by this filter, and is left alone");
+        } else if (host == null) {
+            return Optional.of("it has no primary IP address");
+        } else if (filter.networks().stream().map(IpPrefix::parse).noneMatch(network -> network != null && network.contains(host))) {
+            return Optional.of("its address " + address + " is in none of the filter's networks");
+        }
+        return Optional.ofNullable(byAddress.putIfAbsent(address, name))
+                .filter(other -> !other.equals(name))
+                .map(other -> "its address " + address + " is that of the target " + other);
+    }
+
+    private void add(String name, JsonNode device, String address) {
+        ObjectNode target = Json.object().put("model", filter.model()).put("version", filter.version());
+        target.putObject("connection")
+                .put("address", address)
+                .put("port", filter.portOrDefault())
+                .put("protocol", filter.protocol())
+                .put("credentials", filter.credentials())
+                .put("observe-only", true);
+        ArrayNode labels = target.putArray("label");
+        labels.addObject().put("name", OWNER).put("value", filter.name());
+        for (String label : LABELS) {
+            if (!guarded.contains(label) && !slug(device, label).isEmpty()) {
+                labels.addObject().put("name", label).put("value", slug(device, label));
+            }
+        }
+        var value = new Value.Json(target.toString().getBytes(StandardCharsets.UTF_8), true);
+        steps.add(new Step(
+                name, Way.COMMIT, "add it at " + address + ", observed", List.of(new Operation.Create(TargetId.SYSTEM, entry(name), value))));
+        update(name, target, device, address);
+    }
+
+    private static String slug(JsonNode device, String label) {
+        return device.path(label).path("slug").asText();
+    }
+
+    private void update(String name, JsonNode target, JsonNode device, String address) {
+        Map<Way, Map<String, Operation>> changes = new TreeMap<>();
+        for (String label : LABELS) {
+            String value = slug(device, label);
+            Path path = entry(name).child(new PathElement("label", Map.of("name", label)));
+            if (!value.equals(label(target, label))) {
+                changes.computeIfAbsent(guarded.contains(label) ? Way.REQUEST : Way.COMMIT, _ -> new LinkedHashMap<>())
+                        .put(
+                                value.isEmpty() ? "remove the label " + label : "set the label " + label + "=" + value,
+                                value.isEmpty()
+                                        ? new Operation.Delete(TargetId.SYSTEM, path)
+                                        : Operation.Replace.ofJson(TargetId.SYSTEM, path, Json.object().put("value", value).toString()));
+            }
+        }
+        if (!address.equals(canonical(target.at("/connection/address").asText()))) {
+            Path path = entry(name).child("connection").child("address");
+            changes.computeIfAbsent(Way.REQUEST, _ -> new LinkedHashMap<>())
+                    .put("move it to " + address, Operation.Replace.ofJson(TargetId.SYSTEM, path, '"' + address + '"'));
+        }
+        changes.forEach((way, all) -> steps.add(new Step(name, way, String.join(", ", all.keySet()), List.copyOf(all.values()))));
+    }
+
+    /** NetBox hides what a token may not see, so an answer that has lost most devices is taken to be partial. */
+    private void removals(Set<String> present) {
+        List<String> own = targets.entrySet().stream()
+                .filter(target -> label(target.getValue(), OWNER).equals(filter.name()))
+                .map(Map.Entry::getKey)
+                .toList();
+        List<String> gone = own.stream().filter(name -> !present.contains(name)).toList();
+        for (String name : gone) {
+            steps.add(gone.size() * 2 > own.size()
+                    ? new Step(name, Way.REFUSE, "it stays, since NetBox's answer lacks most of the filter's targets", List.of())
+                    : new Step(name, Way.REQUEST, "remove it", List.of(new Operation.Delete(TargetId.SYSTEM, entry(name)))));
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package dev.trimtab.feature.links;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Lists;
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.contract.links.NetBoxFilterDto;
+import dev.trimtab.contract.links.NetBoxFiltersDto;
+import dev.trimtab.contract.links.NetBoxStepDto;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.links.FollowedTargets.Step;
+import dev.trimtab.feature.links.FollowedTargets.Way;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Polls NetBox for each filter, carries out the steps, and reports those that fail. Thread-safe. */
+final class Follower implements AlarmSource {
+    private static final AlarmType FAILING =
+            new AlarmType("netbox-filter-failing", "'trimtab links filters' has the cause. No target is removed meanwhile.");
+    private static final int STEPS_AT_ONCE = 100;
+    private static final int REQUESTS_MAX = 50;
+
+    private final Kernel kernel;
+    private final SystemSection<LinkSettings> settings;
+    private final NetBoxReader netbox;
+    private final CredentialSource logins;
+    private final ChangeRequests requests;
+    private final Map<LinkSettings.Filter, NetBoxFilterDto> polls = new ConcurrentHashMap<>();
+
+    /** Has each filter's requests by their comments, so that one that was rejected is not made again. */
+    private final Map<String, Map<String, String>> requested = new HashMap<>();
+
+    Follower(Kernel kernel, SystemSection<LinkSettings> settings, NetBoxReader netbox, CredentialSource logins, ChangeRequests requests) {
+        this.kernel = kernel;
+        this.settings = settings;
+        this.netbox = netbox;
+        this.logins = logins;
+        this.requests = requests;
+    }
+
+    private List<LinkSettings.Filter> filters() {
+        return settings.in(kernel.targets()).filters();
+    }
+
+    Controller controller() {
+        return Periodic.onLeader("netbox-targets", Duration.ofSeconds(1), this::pollDue)
+                .idleWhile(this::isIdle, kernel.targets().changes()::watchConfigurations);
+    }
+
+    private void pollDue() {
+        polls.keySet().retainAll(Set.copyOf(filters()));
+        for (LinkSettings.Filter filter : filters()) {
+            Instant last = Optional.ofNullable(polls.get(filter)).map(NetBoxFilterDto::polled).orElse(Instant.EPOCH);
+            if (Duration.between(last, kernel.clock().instant()).abs().compareTo(filter.netbox().interval()) >= 0) {
+                poll(filter);
+            }
+        }
+    }
+
+    /** Blocks. */
+    synchronized void poll(LinkSettings.Filter filter) {
+        List<NetBoxStepDto> done = List.of();
+        String problem = null;
+        try {
+            requireTrust(filter);
+            List<JsonNode> devices = netbox.devices(filter.netbox(), filter.query());
+            if (!filters().contains(filter)) {
+                return;
+            }
+            done = carryOut(filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices));
+            problem = devices.stream().anyMatch(filter::matches) ? null : "NetBox shows no device for this filter";
+        } catch (Plan.UnreadException | CredentialsException e) {
+            problem = e.getMessage();
+        }
+        polls.put(filter, new NetBoxFilterDto(filter.name(), filter.dryRun(), done).withPolled(kernel.clock().instant()).withProblem(problem));
+    }
+
+    /** Without its own CA, a connection would trust every public one, and so show the password to whoever has the address. */
+    private void requireTrust(LinkSettings.Filter filter) {
+        Credentials credentials = logins.named(filter.credentials());
+        if (filter.isNetconf() ? !credentials.has("known_hosts") : credentials.tls().trusted().isEmpty()) {
+            throw credentials.problem("they need the file " + (filter.isNetconf() ? "known_hosts" : "ca.crt") + ", which says whom to trust");
+        }
+    }
+
+    private List<NetBoxStepDto> carryOut(LinkSettings.Filter filter, List<Step> steps) {
+        Map<Way, List<Step>> byWay = steps.stream().collect(Collectors.groupingBy(Step::way));
+        List<NetBoxStepDto> done = new ArrayList<>();
+        Lists.partition(byWay.getOrDefault(Way.COMMIT, List.of()), STEPS_AT_ONCE).forEach(some -> commit(filter, some, done));
+        request(filter, byWay.getOrDefault(Way.REQUEST, List.of()), done);
+        byWay.getOrDefault(Way.REFUSE, List.of()).forEach(step -> done.add(result(step, "refused")));
+        return done;
+    }
+
+    private static NetBoxStepDto result(Step step, String outcome) {
+        return new NetBoxStepDto(step.device(), outcome, step.text());
+    }
+
+    private static NetBoxStepDto refused(Step step, FailureException cause) {
+        return new NetBoxStepDto(step.device(), "refused", "cannot " + step.text() + ": " + cause.getMessage());
+    }
+
+    private static Command command(LinkSettings.Filter filter, Source source, List<Step> steps, String comment) {
+        List<Operation> operations = steps.stream().flatMap(step -> step.operations().stream()).toList();
+        return new Command(Principal.ofServer(filter.author(), source), operations, comment, "", Map.of(), filter.dryRun());
+    }
+
+    /** If some steps fail together, each is tried alone, so that one device blocks no other. */
+    private void commit(LinkSettings.Filter filter, List<Step> steps, List<NetBoxStepDto> done) {
+        try {
+            var _ = kernel.transactions().commit(command(filter, Source.SERVER, steps, "Follow NetBox"));
+            steps.forEach(step -> done.add(result(step, filter.dryRun() ? "would-commit" : "committed")));
+        } catch (FailureException e) {
+            if (steps.size() == 1) {
+                done.add(refused(steps.getFirst(), e));
+            } else {
+                steps.forEach(step -> commit(filter, List.of(step), done));
+            }
+        }
+    }
+
+    private void request(LinkSettings.Filter filter, List<Step> steps, List<NetBoxStepDto> done) {
+        Map<String, String> before = requested.getOrDefault(filter.name(), Map.of());
+        Map<String, String> now = new HashMap<>();
+        int open = 0;
+        for (Step step : steps) {
+            String comment = Finding.printable("Follow NetBox for " + step.device() + ": " + step.text(), ChangeRequests.COMMENT_MAX);
+            Optional<String> id = Optional.ofNullable(before.get(comment)).filter(known -> requests.status(known).isPresent());
+            try {
+                if (id.isEmpty() && !filter.dryRun() && open < REQUESTS_MAX) {
+                    id = propose(command(filter, Source.PROPOSAL, List.of(step), comment));
+                }
+                id.ifPresent(made -> now.put(comment, made));
+                open += id.flatMap(requests::status).filter(status -> status.isOpen()).isPresent() ? 1 : 0;
+                done.add(result(step, id.isPresent() ? "requested" : "would-request").withRequest(id.orElse(null)));
+            } catch (FailureException e) {
+                done.add(refused(step, e));
+            }
+        }
+        if (!filter.dryRun()) {
+            requested.put(filter.name(), now);
+            requests.withdrawAll(request -> request.author().equals(filter.author()) && !now.containsValue(request.id()));
+        }
+    }
+
+    /** Returns empty if there is nothing left to change. */
+    private Optional<String> propose(Command command) {
+        try {
+            var _ = kernel.transactions().commit(command);
+            return Optional.empty();
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.ApprovalRequired(var _, var _, String request, var _)) {
+                return Optional.ofNullable(request);
+            }
+            throw e;
+        }
+    }
+
+    /** The steps name targets, so their reader must see all of those. */
+    NetBoxFiltersDto list(Call<?> call) {
+        PolicyDecision reader = kernel.authorizer().decide(call.principal(), Action.READ, TargetId.SYSTEM);
+        return new NetBoxFiltersDto(filters().stream()
+                .filter(filter -> reader.allows(filter.entry()) && reader.allows(LinkSettings.TARGETS))
+                .map(filter -> polls.getOrDefault(filter, new NetBoxFilterDto(filter.name(), filter.dryRun(), List.of())))
+                .toList());
+    }
+
+    @Override
+    public String name() {
+        return "netbox-filters";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(FAILING);
+    }
+
+    @Override
+    public boolean isIdle() {
+        return filters().isEmpty();
+    }
+
+    @Override
+    public void check(Findings findings) {
+        for (LinkSettings.Filter filter : filters()) {
+            AlarmId id = FAILING.at(Resource.of(TargetId.SYSTEM, filter.entry()));
+            NetBoxFilterDto poll = polls.get(filter);
+            if (poll == null) {
+                findings.keep(id::equals);
+            } else if (poll.problem() != null) {
+                findings.raise(new Finding(id, Severity.WARNING, poll.problem()));
+            }
+        }
+    }
+}
