@@ -17,6 +17,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,8 @@ final class Lab implements AutoCloseable {
     /** These modules have only the shapes of the standards' modules with the same names. */
     private static final Map<String, String> MODULES = Map.of("openconfig-lldp", """
             container lldp {
-              container state { config false; leaf enabled { type boolean; } leaf system-name { type string; } leaf chassis-id { type string; } }
+              container state { config false; leaf enabled { type boolean; }
+                leaf system-name { type string; } leaf chassis-id { type string; } }
               container interfaces { list interface { key name; leaf name { type string; }
                 container state { config false; leaf enabled { type boolean; } }
                 container neighbors { config false; list neighbor { key id; leaf id { type string; }
@@ -60,7 +62,7 @@ final class Lab implements AutoCloseable {
     final Map<String, Credentials> credentials = new ConcurrentHashMap<>();
     private final Map<String, ObjectNode> states = new HashMap<>();
 
-    Lab(java.nio.file.Path folder) {
+    Lab(Path folder) {
         List<LinksFeature> made = new ArrayList<>();
         rest = new RestFixture(folder, List.of(p -> {
             made.add(new LinksFeature(p.kernel(), p.features(), p.changeRequests(), name -> credentials.getOrDefault(name, Credentials.of(name, Map.of())), Proxies.NONE));

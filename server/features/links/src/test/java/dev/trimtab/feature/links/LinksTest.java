@@ -14,6 +14,7 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.fixtures.netbox.SimulatedNetBox;
 import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +34,7 @@ class LinksTest {
     private Lab lab;
 
     @BeforeAll
-    void start(@TempDir java.nio.file.Path folder) {
+    void start(@TempDir Path folder) {
         lab = new Lab(folder);
         ObjectNode model = Json.object();
         new ProvisioningPlugin().describe().sources().forEach(source -> model.withArrayProperty("source")

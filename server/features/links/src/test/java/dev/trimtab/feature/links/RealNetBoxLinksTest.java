@@ -3,6 +3,7 @@ package dev.trimtab.feature.links;
 import dev.trimtab.fixtures.netbox.RealNetBox;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs("netbox")
 class RealNetBoxLinksTest {
     @Test
-    void siteIsRead(@TempDir java.nio.file.Path folder) throws IOException, InterruptedException {
+    void siteIsRead(@TempDir Path folder) throws IOException, InterruptedException {
         try (var netbox = new RealNetBox();
                 var lab = new Lab(folder);
                 var site = new NetBoxSite(netbox, lab)) {
