@@ -91,7 +91,9 @@ choose() {
     program=""
     read_user_options
     options=(--sun-misc-unsafe-memory-access=allow -Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener)
-    case "${1:-} ${2:-}" in
+    local words="${1:-} ${2:-}"
+    [[ "${*:-}" != 'doctor '*--config* ]] || words='cluster ' # it asks a node as those commands do
+    case $words in
         'up '*)
             program=$server_jar
             # Everybody waits for a collection of garbage. A server without memory ends, so that whoever watches it starts it again.

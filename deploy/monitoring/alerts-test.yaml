@@ -27,6 +27,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{alertname="TrimtabNoLeader"}', value: 1}]
+  - name: TrimtabMemberStalled
+    interval: 1m
+    input_series: # one short stall, then a disk that hangs
+      - series: 'trimtab_cluster_stalled{job="trimtab",instance="a",cause="disk"}'
+        values: '0 1 0x8 1x50'
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TrimtabMemberStalled, exp_alerts: []}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="TrimtabMemberStalled"}', value: 1}]
   - name: TrimtabMemberNotReady
     interval: 1m
     input_series:

@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: 'No node runs the services, so nothing can be read or changed.'
           runbook: docs/runbooks.md#trimtabnoleader
+      - alert: TrimtabMemberStalled
+        expr: trimtab_cluster_stalled == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} takes no writes. The cause is {{ $labels.cause }}.'
+          runbook: docs/runbooks.md#trimtabmemberstalled
       - alert: TrimtabMemberNotReady
         expr: sum by (job) (trimtab_cluster_ready) < max by (job) (trimtab_cluster_members)
         for: 5m

@@ -33,7 +33,7 @@ for policy in "${check_policies[@]}"; do
     define_part "delivery-$policy" "every sequence of five steps at a device, under the policy $policy"
 done
 for seed in {1..10}; do
-    define_part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed"
+    define_part "cluster-$seed" "30 rounds of faults in a cluster, with the seed $seed"
 done
 
 fault_tests=(FaultsTest InSyncTest KilledServerTest RestartsTest)

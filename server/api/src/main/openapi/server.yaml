@@ -69,7 +69,7 @@ paths:
                   status: {type: string, enum: [up, degraded]}
         '400': {$ref: '#/components/responses/Malformed'}
         '503':
-          description: The server is stopping, or changes cannot reach their backends. `/api/v1/live` never returns this.
+          description: The server is stopping, its cluster takes no writes through it, or changes cannot reach their backends. `/api/v1/live` never returns this.
           content:
             application/json:
               schema:
@@ -78,6 +78,7 @@ paths:
                 required: [status]
                 properties:
                   status: {type: string, enum: [down]}
+                  reason: {type: string, description: Why a node of a cluster is not ready.}
         default: {$ref: '#/components/responses/Failed'}
   /api/v1/ready:
     get:

@@ -7,9 +7,11 @@
     </encoder>
   </appender>
   <logger name="io.atomix" level="WARN"/>
-  <!-- Ratis warns of each message to a member that is away. The server logs who leads, and why a member has stopped. -->
-  <logger name="org.apache.ratis" level="${trimtab.raft.log.level:-ERROR}"/>
-  <logger name="org.apache.ratis.server.RaftServer$Division" level="${trimtab.raft.log.level:-OFF}"/>
+  <turboFilter class="dev.trimtab.app.RaftLogRate"/>
+  <logger name="org.apache.ratis" level="${trimtab.raft.log.level:-WARN}"/>
+  <!-- Its transport warns of each message to a member that is away. The server logs who leads, and who does not answer. -->
+  <logger name="org.apache.ratis.grpc" level="${trimtab.raft.log.level:-ERROR}"/>
+  <logger name="org.apache.ratis.util" level="${trimtab.raft.log.level:-ERROR}"/>
   <!-- Why an SSH connection has failed is in the state of its target. -->
   <logger name="org.apache.sshd" level="ERROR"/>
   <!-- Why a database cannot be reached is in the state of its target. The driver would log commands, with SIM keys, at DEBUG. -->

@@ -37,11 +37,15 @@ final class BackupCommand {
                 : String.format(Locale.ROOT, "%.1f MB", bytes / MEGABYTE);
     }
 
-    /** Writes an answer to a new file, which exists only once the answer is whole. */
-    static void download(ApiClient api, Call<?, ?> call, Path file) throws IOException {
+    static void requireNew(Path file) {
         if (Files.exists(file)) {
             throw new WrongInputException("there is a file " + file + " already");
         }
+    }
+
+    /** Writes an answer to a new file, which exists only once the answer is whole. */
+    static void download(ApiClient api, Call<?, ?> call, Path file) throws IOException {
+        requireNew(file);
         Path part = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try {
             api.download(call.request(), part);

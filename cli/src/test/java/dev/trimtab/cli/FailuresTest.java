@@ -167,6 +167,7 @@ class FailuresTest {
                 "models --server ftp://x|is not a URL such as http://127.0.0.1:8080",
                 "models --server host:8080|is not a URL such as http://127.0.0.1:8080",
                 "login --user a:b|the name of a user has no colon",
+                "doctor --config trimtab.conf|--config needs --bundle",
                 "nothing|Unmatched argument",
                 "''|Missing required subcommand",
             })

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A program of the distribution. It prints to the process's own streams, and ends the process itself when it fails. */
 public record Program(String mainClass) {
-    static final Program SERVER = new Program("dev.trimtab.app.Main");
+    public static final Program SERVER = new Program("dev.trimtab.app.Main");
     static final Program DEMO = new Program("dev.trimtab.fixtures.demo.DemoMain");
     static final Program SD_CORE = new Program("dev.trimtab.adapter.sdcore.SdCoreAdapter");
     static final Program PLUGIN_HOST = new Program("dev.trimtab.pluginhost.PluginHost");

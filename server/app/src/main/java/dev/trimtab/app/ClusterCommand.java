@@ -13,7 +13,9 @@ import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +100,13 @@ final class ClusterCommand {
                             : StatusText.of(status));
             return status.leader().isEmpty() ? 1 : 0;
         }
+        if (name.equals("bundle")) {
+            Files.write(
+                    Path.of(argument),
+                    send(new NodeCommand.SupportBundle(), byte[].class),
+                    StandardOpenOption.CREATE_NEW);
+            return 0;
+        }
         NodeCommand command = switch (name) {
             case "init" -> new NodeCommand.Init(Boolean.parseBoolean(argument));
             case "join" -> new NodeCommand.Join(NodeAddress.parse(argument).toString());
@@ -115,10 +124,7 @@ final class ClusterCommand {
         while (true) {
             try {
                 return client.send(
-                        node,
-                        command,
-                        answer,
-                        command instanceof NodeCommand.Status ? STATUS_TIMEOUT : NodeClient.SLOW);
+                        node, command, answer, answer == NodeCommand.Done.class ? NodeClient.SLOW : STATUS_TIMEOUT);
             } catch (ClusterException e) {
                 if (!e.isUnreachable() || System.nanoTime() - deadline >= 0) {
                     throw e;

@@ -1,9 +1,11 @@
 package dev.trimtab.app;
 
 import dev.trimtab.access.audit.AuditCopier;
+import dev.trimtab.access.identity.Identities;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestFront;
+import dev.trimtab.app.doctor.SupportBundle;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.AuditNodes;
 import dev.trimtab.cluster.ClusterView;
@@ -79,7 +81,15 @@ final class ClusterNode {
                 config.audit(),
                 new AuditNodes(view, routing, client),
                 Clock.systemUTC());
-        var commands = new NodeCommands(node, roles, routing, view, client, auditCopier);
+        var commands = new NodeCommands(
+                node,
+                roles,
+                routing,
+                view,
+                client,
+                auditCopier,
+                () -> SupportBundle.ofNode(
+                        config, view.status(), instruments.metrics().scrape()));
         try {
             this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
             this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));
@@ -95,6 +105,8 @@ final class ClusterNode {
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-tls", TLS_POLL, tls::reload)));
         commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         auditCopier.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
+        // Otherwise the first request after an election would pay for it.
+        Thread.ofPlatform().daemon().name("trimtab-warm-up").start(Identities::warmUp);
         if (view.self().role() == Role.WAITING) {
             say.accept("node " + cluster.address() + " is in no cluster yet: it waits for 'trimtab cluster init' or "
                     + (cluster.join().isEmpty() ? "'trimtab cluster join'" : "for a cluster at cluster-join"));

@@ -12,6 +12,7 @@ import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
+import dev.trimtab.store.raft.WorkMeter;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,6 +40,8 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     private final Clock clock = Clock.systemUTC();
     /** Held while services start or close. */
     private final ReentrantLock changing = new ReentrantLock(true);
+
+    private final WorkMeter work = new WorkMeter();
 
     private @Nullable Loading next;
     private volatile @Nullable Running running;
@@ -102,6 +105,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
         try {
             Running now = running;
             if (now != null && now.store().isOver()) {
+                work.begin();
                 stop();
             } else if (!closed && System.nanoTime() - retryAt >= 0) {
                 advance(now);
@@ -109,6 +113,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
         } catch (IOException | RuntimeException e) {
             failed(e);
         } finally {
+            work.end();
             changing.unlock();
         }
     }
@@ -129,6 +134,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     }
 
     private void standBy(RaftMember member, MemberStore store) throws IOException {
+        work.begin();
         var parts = new CloseStack();
         try {
             parts.keep(store.store());
@@ -147,6 +153,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     }
 
     private void lead(Running now, long term) throws IOException {
+        work.begin();
         long began = System.nanoTime();
         now.standby().transactions().awaitLog();
         if (now.termAtStart() != term && !now.standby().knowsWhatBackendsHold()) {
@@ -200,6 +207,11 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     @Override
     public String problem() {
         return problem;
+    }
+
+    @Override
+    public long progress() {
+        return work.reading();
     }
 
     @Override

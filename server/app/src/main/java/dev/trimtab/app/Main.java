@@ -42,6 +42,10 @@ public final class Main {
                     .text());
         } else if (command.equals("cluster") && words.size() >= 5) {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
+        } else if (command.equals("bundle") && words.size() == 2) {
+            if (ClusterCommand.run(List.of("bundle", "", "0", words.getLast()), file, warn) != 0) {
+                System.exit(FAILED);
+            }
         } else if (command.equals("restore") && words.size() == (words.indexOf("--hold") == 1 ? 3 : 2)) {
             System.exit(Restore.run(Path.of(words.getLast()), words.size() == 3, config));
         } else if (command.equals("new-key-file") && words.size() >= 2) {

@@ -36,7 +36,7 @@ public final class ClusterView {
     }
 
     public NodeStatus self() {
-        return node.describe(routing.isReady(), services.problem(), inventory.get());
+        return node.describe(routing.isReady(), routing.stall(), services.problem(), inventory.get());
     }
 
     public ClusterStatus status() {

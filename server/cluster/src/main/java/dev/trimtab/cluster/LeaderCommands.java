@@ -254,12 +254,18 @@ final class LeaderCommands {
         return NodeCommand.Done.saying(to.name() + " leads");
     }
 
-    /** A follower has no connections. On a busy machine their handshakes outlast an election, so they are made while writes go on. */
+    /**
+     * A follower's connections may be dead. On a busy machine handshakes outlast an election, so they are made while writes go on. A successor
+     * that stands still is refused here, before writes pause for it.
+     */
     private void prepare(ClusterStatus.Node successor) {
+        NodeAddress address = NodeAddress.parse(successor.address());
         try {
-            var _ = client.send(
-                    NodeAddress.parse(successor.address()), new NodeCommand.Connect(), Boolean.class, CONNECT_MAX);
-        } catch (ClusterException e) { // an earlier release does not know the command
+            var _ = client.send(address, new NodeCommand.Connect(), Boolean.class, CONNECT_MAX);
+        } catch (ClusterException e) { // it is slow, or of an earlier release that does not know the command
+            if (client.find(address).isEmpty()) {
+                throw new ClusterException(successor.name() + " does not answer, so it cannot lead");
+            }
             log.atDebug().addKeyValue("reason", e.getMessage()).log("the successor has not connected beforehand");
         }
     }

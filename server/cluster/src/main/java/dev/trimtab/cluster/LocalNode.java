@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import dev.trimtab.cluster.status.Inventory;
 import dev.trimtab.cluster.status.NodeStatus;
 import dev.trimtab.cluster.status.Role;
+import dev.trimtab.cluster.status.Stall;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** This node's folder and, once it belongs to a cluster, its running member. Thread-safe. */
@@ -33,6 +35,7 @@ public final class LocalNode implements AutoCloseable {
     private volatile @Nullable RaftMember member;
     private volatile boolean isRemoved;
     private volatile String problem = "";
+    private volatile boolean hasStalledLately;
     private boolean closed;
 
     /** Opens the folder, and starts the member if it has one. Throws {@link StartException} if that fails. */
@@ -115,7 +118,7 @@ public final class LocalNode implements AutoCloseable {
     /** The services must be closed. */
     synchronized void recover() throws IOException {
         Membership old = Objects.requireNonNull(membership);
-        stopMember();
+        stopToReopen();
         try {
             old = folder.recover(old);
         } finally {
@@ -123,13 +126,26 @@ public final class LocalNode implements AutoCloseable {
         }
     }
 
-    /** The services must be closed. */
-    synchronized void restart() {
-        stopMember();
+    /** Restarts a member, unless it has been replaced or removed. The services must be closed. */
+    synchronized void restart(RaftMember stuck) {
         try {
-            start(Objects.requireNonNull(membership));
+            if (stuck.equals(member)) {
+                stopToReopen();
+                start(Objects.requireNonNull(membership));
+            }
         } catch (IOException | RuntimeException e) {
             failure.complete(e);
+        }
+    }
+
+    /** Two Rafts on one folder would damage its log. Only the end of the process stops one that does not close. */
+    private void stopToReopen() throws IOException {
+        RaftMember running = member;
+        stopMember();
+        if (running != null && !running.isClosed()) {
+            var stuck = new IOException("Raft does not close on this node");
+            failure.complete(stuck);
+            throw stuck;
         }
     }
 
@@ -185,14 +201,25 @@ public final class LocalNode implements AutoCloseable {
         return isNews;
     }
 
+    /** While this is set the node has a problem, so no leader hands over to it. */
+    void noteRecentStall(boolean isRecent) {
+        hasStalledLately = isRecent;
+    }
+
     /** Completes with the reason when only a restart can help. */
     public CompletableFuture<Throwable> failure() {
         return failure;
     }
 
-    NodeStatus describe(boolean isReady, String problemOfServices, Inventory inventory) {
+    NodeStatus describe(boolean isReady, Optional<Stall> stall, String problemOfServices, Inventory inventory) {
         Optional<RaftMember> running = member();
         boolean isDiskFull = running.filter(RaftMember::isDiskFull).isPresent();
+        Stream<String> problems = Stream.of(
+                isDiskFull ? "its disk is nearly full" : "",
+                problem,
+                problemOfServices,
+                stall.map(Stall::sentence).orElse(""),
+                hasStalledLately ? "it has just given up the leadership or restarted its Raft" : "");
         return new NodeStatus(
                 process,
                 membership().map(one -> one.cluster().toString()).orElse(""),
@@ -205,7 +232,8 @@ public final class LocalNode implements AutoCloseable {
                 Versions.release(),
                 settings.versionKnown(),
                 running.map(RaftMember::version).orElse(0),
-                isDiskFull ? "its disk is nearly full" : problem.isEmpty() ? problemOfServices : problem,
+                problems.filter(one -> !one.isEmpty()).findFirst().orElse(""),
+                stall.map(Stall::word).orElse(null),
                 running.map(RaftMember::peers).orElse(List.of()).stream()
                         .map(peer -> new NodeStatus.Member(peer.name(), peer.address()))
                         .toList(),

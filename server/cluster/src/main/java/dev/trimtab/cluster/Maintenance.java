@@ -8,9 +8,6 @@ import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,11 +16,6 @@ import org.slf4j.LoggerFactory;
 final class Maintenance {
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 
-    private static final int ELECTION_TIMEOUTS_MAX = 8;
-    private static final int RESTARTS_MAX = 3;
-    private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
-
-    private final List<Long> restarts = new ArrayList<>();
     private final LeaderPreference preference = new LeaderPreference(System::nanoTime);
     private final LocalNode node;
     private final NodeServices services;
@@ -57,15 +49,8 @@ final class Maintenance {
     /** Joins, or finds out that it was removed. */
     void checkMembership() {
         try {
-            Duration silence = node.settings().electionTimeout().multipliedBy(ELECTION_TIMEOUTS_MAX);
-            if (node.member()
-                    .filter(member -> member.isRunning() && member.missesElection(silence))
-                    .isPresent()) {
-                restart();
-            } else if (node.isVoting()) {
+            if (node.isVoting()) {
                 node.member().filter(member -> member.leader().isEmpty()).ifPresent(this::checkRemoved);
-            } else if (node.member().filter(member -> !member.isRunning()).isPresent()) {
-                restart();
             } else {
                 join();
             }
@@ -97,21 +82,6 @@ final class Maintenance {
         if (isRemoved) {
             log.atWarn().addKeyValue("member", member.name()).log("this node was removed from its cluster");
             services.whileClosed(node::markRemoved);
-        } else if (!member.isRunning() && node.member().filter(member::equals).isPresent()) {
-            restart();
-        }
-    }
-
-    /** Ratis also closes itself in races that a restart heals, such as an election while a snapshot replaces its configuration. */
-    private void restart() {
-        long now = System.nanoTime();
-        restarts.removeIf(time -> now - time > RESTART_WINDOW.toNanos());
-        restarts.add(now);
-        if (restarts.size() > RESTARTS_MAX) {
-            node.failure().complete(new IllegalStateException("Raft keeps stopping on this node"));
-        } else if (!node.failure().isDone()) {
-            log.atWarn().log("Raft has stopped on this node, and is started again");
-            services.whileClosed(node::restart);
         }
     }
 

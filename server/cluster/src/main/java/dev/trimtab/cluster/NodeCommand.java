@@ -15,6 +15,7 @@ import java.util.List;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = NodeCommand.Describe.class, name = "describe"),
     @JsonSubTypes.Type(value = NodeCommand.Status.class, name = "status"),
+    @JsonSubTypes.Type(value = NodeCommand.SupportBundle.class, name = "support-bundle"),
     @JsonSubTypes.Type(value = NodeCommand.Connect.class, name = "connect"),
     @JsonSubTypes.Type(value = NodeCommand.Serves.class, name = "serves"),
     @JsonSubTypes.Type(value = NodeCommand.Init.class, name = "init"),
@@ -35,6 +36,9 @@ public sealed interface NodeCommand {
 
     /** Answered with the {@link dev.trimtab.cluster.status.ClusterStatus}, with or without a leader. */
     record Status() implements NodeCommand {}
+
+    /** Answered with the bytes of a zip for a bug report, with or without a leader. */
+    record SupportBundle() implements NodeCommand {}
 
     /** Has the member connect to all others, since it is about to stand for election. Answered with whether all have answered. */
     record Connect() implements NodeCommand {}

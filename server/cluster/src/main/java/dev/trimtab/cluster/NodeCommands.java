@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -41,8 +42,10 @@ public final class NodeCommands extends Handler.Abstract {
     private final Joining joining;
     private final LeaderCommands leader;
     private final Maintenance maintenance;
+    private final Watchdog watchdog;
     private final CommandAudit audit;
     private final ClusterLog changes;
+    private final Supplier<byte[]> supportBundle;
 
     public NodeCommands(
             LocalNode node,
@@ -50,7 +53,9 @@ public final class NodeCommands extends Handler.Abstract {
             Routing routing,
             ClusterView view,
             NodeClient client,
-            AuditCopier auditCopier) {
+            AuditCopier auditCopier,
+            Supplier<byte[]> supportBundle) {
+        this.supportBundle = supportBundle;
         this.node = node;
         this.routing = routing;
         this.view = view;
@@ -61,6 +66,7 @@ public final class NodeCommands extends Handler.Abstract {
         this.changes = new ClusterLog(node.settings().electionTimeout());
         this.leader = new LeaderCommands(node, services, view, client, audit, auditCopier);
         this.maintenance = new Maintenance(node, services, view, joining, leader, client);
+        this.watchdog = new Watchdog(node, services, routing, client);
     }
 
     /** The node's own periodic work. */
@@ -71,6 +77,8 @@ public final class NodeCommands extends Handler.Abstract {
                         "cluster-failed-transfers",
                         TRANSFER_STALLED,
                         () -> node.member().ifPresent(RaftMember::deleteFailedTransfers)),
+                Periodic.onEveryNode("cluster-watchdog", StallTimer.TICK, watchdog::check),
+                Periodic.onEveryNode("cluster-restarts", StallTimer.TICK, watchdog::restartIfStuck),
                 Periodic.onEveryNode("cluster-membership", POLL, maintenance::checkMembership),
                 Periodic.onEveryNode(
                         "cluster-connections", POLL, () -> node.member().ifPresent(RaftMember::dropDeadConnections)),
@@ -83,7 +91,7 @@ public final class NodeCommands extends Handler.Abstract {
     public void handOver() {
         node.member()
                 .filter(member -> member.termLed().isPresent())
-                .ifPresent(member -> new OrderlyStop(member, routing, client, leader).handOver(view.status()));
+                .ifPresent(member -> new OrderlyStop(member, routing, client, leader).handOver(view));
     }
 
     @Override
@@ -119,6 +127,7 @@ public final class NodeCommands extends Handler.Abstract {
         return switch (command) {
             case NodeCommand.Describe _ -> view.self();
             case NodeCommand.Status _ -> view.status();
+            case NodeCommand.SupportBundle _ -> supportBundle.get();
             case NodeCommand.Connect _ ->
                 node.member().filter(NodeCommands::connect).isPresent();
             case NodeCommand.Serves _ ->

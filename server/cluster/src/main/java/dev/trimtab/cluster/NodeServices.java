@@ -9,6 +9,9 @@ public interface NodeServices {
     /** Why they do not start; empty if nothing is wrong. */
     String problem();
 
+    /** Returns a number that changes while they are at work starting or closing. */
+    long progress();
+
     /** The store, while they lead. */
     Optional<MemberStore> leading();
 

@@ -20,17 +20,14 @@ record OrderlyStop(RaftMember member, Routing routing, NodeClient client, Leader
 
     private static final Duration POLL = Duration.ofMillis(50);
 
-    void handOver(ClusterStatus status) {
+    void handOver(ClusterView view) {
+        ClusterStatus status = view.status();
         ClusterStatus.Node successor = LeaderCommands.findSuccessor(status).orElse(null);
         if (successor == null) {
             return;
         }
-        try {
-            commands.handOver(successor, "it stops");
-        } catch (ClusterException e) {
-            log.atWarn()
-                    .addKeyValue("reason", e.getMessage())
-                    .log("the transfer has failed; the members hold an election");
+        if (!transfer(successor) && routing.current() instanceof Routing.Local) { // writes have not paused yet
+            var _ = LeaderCommands.findSuccessor(view.status()).map(this::transfer);
         }
         long others = status.nodes().stream()
                 .filter(node -> node.ready() && !node.name().equals(member.name()))
@@ -40,15 +37,26 @@ record OrderlyStop(RaftMember member, Routing routing, NodeClient client, Leader
         }
     }
 
+    private boolean transfer(ClusterStatus.Node successor) {
+        try {
+            commands.handOver(successor, "it stops");
+            return true;
+        } catch (ClusterException e) {
+            log.atWarn().addKeyValue("reason", e.getMessage()).log("the transfer has failed");
+            return false;
+        }
+    }
+
     private void awaitServing(NodeAddress successor) {
         long deadline = System.nanoTime() + STAY_MAX.toNanos();
+        member.stepDown(); // it still leads if the transfer has failed
         while (!isSettled(routing.current() instanceof Routing.Remote(NodeAddress leader) ? leader : successor)) {
             if (System.nanoTime() - deadline > 0) {
                 log.atWarn().log("the leader stops without a successor");
                 return;
             }
-            member.stepDown(); // it may have kept the leadership, or won it again
             Uninterruptibles.sleepUninterruptibly(POLL);
+            member.stepDown(); // each call keeps it out of the elections for a while
         }
     }
 

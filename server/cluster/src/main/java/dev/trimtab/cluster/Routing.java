@@ -1,11 +1,14 @@
 package dev.trimtab.cluster;
 
+import dev.trimtab.cluster.status.Stall;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.store.node.NodeAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The destination of this node's requests: its own services, the leader, or none yet. Thread-safe. */
 public final class Routing {
@@ -14,6 +17,7 @@ public final class Routing {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Route route = new None();
     private volatile boolean isReady;
+    private volatile @Nullable Stall stall;
 
     /** A destination of requests. */
     public sealed interface Route {}
@@ -35,9 +39,22 @@ public final class Routing {
         return route;
     }
 
-    /** Whether this node is a member, knows the leader, and has applied the log. */
+    /** Whether this node is a member, knows the leader, has applied the log, and is not stalled. */
     public boolean isReady() {
-        return isReady;
+        return isReady && stall == null;
+    }
+
+    Optional<Stall> stall() {
+        return Optional.ofNullable(stall);
+    }
+
+    void setStall(@Nullable Stall cause) {
+        stall = cause;
+    }
+
+    /** Says of this node why it is not ready. */
+    public String whyNotReady() {
+        return stall().map(Stall::sentence).orElse("it is in no cluster, waits for an election, or catches up");
     }
 
     /** Until when a request that arrives now waits for a leader, as of {@link System#nanoTime}. */

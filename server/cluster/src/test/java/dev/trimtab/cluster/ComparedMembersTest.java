@@ -24,7 +24,7 @@ class ComparedMembersTest {
     private static Answer answer(String name, int version, @Nullable Inventory inventory, long tookMillis) {
         Role role = name.equals("a") ? Role.LEADER : Role.FOLLOWER;
         return new Answer(
-                new NodeStatus("", "c", name, "", role, 1, true, 0, "", version, 1, "", List.of(), inventory),
+                new NodeStatus("", "c", name, "", role, 1, true, 0, "", version, 1, "", null, List.of(), inventory),
                 0,
                 tookMillis);
     }

@@ -39,12 +39,25 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         LOST_DISK,
         REPLACED_LEADER,
         ROLLING_RESTART,
-        KILL_DURING_KEY_CHANGE
+        KILL_DURING_KEY_CHANGE,
+        HANGING_DISK_OF_LEADER,
+        HANGING_DISK_OF_FOLLOWER,
+        SLOW_DISKS,
+        ONE_WAY_PARTITION,
+        KILL_DURING_SNAPSHOT,
+        SERVICES_DO_NOT_START,
+        SLOW_SUCCESSOR;
+
+        /** The usual run has no time for the others. */
+        boolean isUsual() {
+            return compareTo(HANGING_DISK_OF_LEADER) <= 0;
+        }
     }
 
     void cause(Fault fault, int leader) throws Exception {
         int follower = faulty.others(leader).get(random.nextInt(2));
         int either = random.nextBoolean() ? leader : follower;
+        var stalls = new StallFaults(faulty, cluster, load);
         switch (fault) {
             case KILL_LEADER -> whileKilled(leader, () -> {});
             case KILL_FOLLOWER -> whileKilled(follower, () -> awaitSnapshots(leader));
@@ -63,7 +76,33 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case KILL_DURING_KEY_CHANGE -> changeKeys(leader, either);
             case FULL_DISK -> fillDisk(either);
             case ROLLING_RESTART -> cluster.nodes().forEach(this::restart);
+            case HANGING_DISK_OF_LEADER -> stalls.hangDisk(leader);
+            case HANGING_DISK_OF_FOLLOWER -> stalls.hangDisk(follower);
+            case SLOW_DISKS -> stalls.slowDownAllDisks();
+            case ONE_WAY_PARTITION -> stalls.partitionOneWay(leader, random.nextBoolean());
+            case KILL_DURING_SNAPSHOT -> killDuringSnapshot(leader, follower);
+            case SERVICES_DO_NOT_START -> stalls.blockServices(leader, follower);
+            case SLOW_SUCCESSOR -> {
+                stalls.freezeSuccessor(leader);
+                start(List.of(leader));
+            }
         }
+    }
+
+    /** A slow disk makes the small snapshot take long enough. */
+    private void killDuringSnapshot(int leader, int follower) throws Exception {
+        whileKilled(follower, () -> {
+            awaitSnapshots(leader);
+            awaitSnapshots(leader);
+            faulty.isolate(follower);
+        });
+        FaultyDisk.slowDown(cluster.folder(follower), cluster.process(follower).pid());
+        faulty.heal();
+        await("a snapshot arrives")
+                .atMost(SETTLED)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> faulty.isReceivingSnapshot(follower));
+        whileKilled(follower, () -> FaultyDisk.mend(cluster.folder(follower)));
     }
 
     private void whileKilled(int node, ThrowingRunnable meanwhile) throws Exception {
@@ -229,6 +268,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
 
     private void restart(int node) {
         cluster.process(node).close();
+        faulty.upgrade(node);
         start(List.of(node));
         cluster.awaitReady();
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.conformance;
 
+import static dev.trimtab.conformance.ClusterFaults.Fault.ROLLING_RESTART;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,6 +30,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,15 +41,21 @@ import org.junit.jupiter.api.io.TempDir;
  * Then all nodes are lost, and the same holds of the cluster that is restored.
  *
  * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, {@code -Dtrimtab.faults.minutes=M} ends it earlier, and
- * {@code -Dtrimtab.faults.only=REGEX} selects faults. After a failure the nodes' output stays in the folder that is printed.
+ * {@code -Dtrimtab.faults.only=REGEX} selects faults. With {@code -Dtrimtab.faults.from=CHECKOUT} the nodes begin with that built release, and
+ * the first round upgrades them, if rolling restarts are selected. After a failure the nodes' logs and threads stay in the folder that is printed.
  */
 @Tag("integration")
 class ClusterFaultsTest {
-    private static final int ROUNDS =
-            Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));
+    private static final @Nullable String ONLY = System.getProperty("trimtab.faults.only");
+    private static final List<ClusterFaults.Fault> FAULTS = Stream.of(ClusterFaults.Fault.values())
+            .filter(fault -> ONLY == null
+                    ? Scale.isThorough() || fault.isUsual()
+                    : fault.name().matches(ONLY))
+            .toList();
+    private static final int ROUNDS = Integer.getInteger("trimtab.faults.rounds", Scale.of(FAULTS.size(), 30));
+    private static final @Nullable String EARLIER_RELEASE = System.getProperty("trimtab.faults.from");
     private static final Duration LONGEST =
             Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
-    private static final String ONLY = System.getProperty("trimtab.faults.only", ".*");
     private static final long SEED = Seed.VALUE;
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String SITE = "/site[site-id=berlin]";
@@ -63,18 +71,31 @@ class ClusterFaultsTest {
         System.out.println("cluster faults with -Dtrimtab.faults.seed=" + SEED + " in " + folder);
         try (var core = SimulatedSdCore.start();
                 var faulty = new FaultyCluster(folder)) {
-            RegisterClients load = runUnderLoad(faulty, core);
-            assertThat(load.surprises()).as("seed " + SEED).isEmpty();
-            assertInSync(faulty.cluster(), core);
-            List<JsonNode> history = historyOfEveryMember(faulty);
-            assertThat(history.getFirst().path("transaction").asLong())
-                    .as("the history has no gap")
-                    .isEqualTo(history.size());
-            assertLinearizable(load.history(), history);
-            assertAudited(faulty, history);
-
-            restoreAndGoOn(faulty, core);
+            if (EARLIER_RELEASE != null) {
+                faulty.beginWith(Path.of(EARLIER_RELEASE));
+            }
+            faulty.cluster().create();
+            try {
+                runAndCheck(faulty, core);
+            } catch (Exception | AssertionError e) {
+                faulty.keepThreads();
+                throw e;
+            }
         }
+    }
+
+    private void runAndCheck(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
+        RegisterClients load = runUnderLoad(faulty, core);
+        assertThat(load.surprises()).as("seed " + SEED).isEmpty();
+        assertInSync(faulty.cluster(), core);
+        List<JsonNode> history = historyOfEveryMember(faulty);
+        assertThat(history.getFirst().path("transaction").asLong())
+                .as("the history has no gap")
+                .isEqualTo(history.size());
+        assertLinearizable(load.history(), history);
+        assertAudited(faulty, history);
+
+        restoreAndGoOn(faulty, core);
     }
 
     private void restoreAndGoOn(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
@@ -125,7 +146,7 @@ class ClusterFaultsTest {
     }
 
     private RegisterClients runUnderLoad(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
-        LocalCluster cluster = faulty.cluster().create();
+        LocalCluster cluster = faulty.cluster();
         try (var clients = new Clients(cluster.process(1))) {
             configure(clients, core);
             try (var workflows = new CountingWorkflows(clients, Scale.of(1, 2));
@@ -173,12 +194,11 @@ class ClusterFaultsTest {
         Instant end = Instant.now().plus(LONGEST);
         for (; round < ROUNDS && Instant.now().isBefore(end); round++) {
             if (faults.isEmpty()) {
-                Stream.of(ClusterFaults.Fault.values())
-                        .filter(fault -> fault.name().matches(ONLY))
-                        .forEach(faults::add);
+                faults.addAll(FAULTS);
                 Collections.shuffle(faults, random);
             }
-            ClusterFaults.Fault fault = faults.removeLast();
+            boolean isUpgrade = round == 0 && EARLIER_RELEASE != null && FAULTS.contains(ROLLING_RESTART);
+            ClusterFaults.Fault fault = isUpgrade ? ROLLING_RESTART : faults.removeLast();
             replaceDeviceGroup(run.faulty(), round);
             int leader = cluster.awaitReady();
             System.out.println(Instant.now() + " round " + round + ": " + fault + ", node " + leader + " leads");

@@ -19,6 +19,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -33,7 +35,10 @@ import java.util.stream.Stream;
 final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     static final Duration SETTLED = Duration.ofMinutes(3);
 
+    static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
+
     private static final int NODES = 3;
+    private static final String JAR = "server/app/target/trimtab-server.jar";
 
     private final LocalCluster cluster;
     private final Map<List<Integer>, List<Relay>> ways = new HashMap<>();
@@ -41,6 +46,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     private final Map<Integer, Process> disks = new HashMap<>();
 
     private final Map<Integer, String> clockOptions = new HashMap<>();
+    private final Map<Integer, String> earlierJars = new ConcurrentHashMap<>();
 
     FaultyCluster(Path folder) throws IOException {
         cluster = new LocalCluster(folder, NODES, this);
@@ -72,6 +78,32 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         clockOptions.put(node, WrongClock.option(cluster.folder(node)));
     }
 
+    /** The nodes run the release in this built checkout, each until its {@link #upgrade}. */
+    void beginWith(Path checkout) {
+        cluster.nodes()
+                .forEach(node -> earlierJars.put(node, checkout.resolve(JAR).toString()));
+    }
+
+    /** From its next start the node runs this checkout. */
+    void upgrade(int node) {
+        earlierJars.remove(node);
+    }
+
+    /** Writes the threads of each node that answers beside its log. */
+    void keepThreads() throws IOException, InterruptedException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        for (int node : cluster.nodes()) {
+            Process dump = new ProcessBuilder(
+                            jcmd, Long.toString(cluster.process(node).pid()), "Thread.print")
+                    .redirectErrorStream(true)
+                    .redirectOutput(cluster.folder(node).resolve("threads.txt").toFile())
+                    .start();
+            if (!dump.waitFor(Duration.ofSeconds(30))) {
+                dump.destroyForcibly();
+            }
+        }
+    }
+
     private void mountDisk(int node) {
         String script = "mount -t tmpfs -o size=600m tmpfs \"$0\" && echo mounted && exec cat";
         try {
@@ -94,8 +126,8 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
 
     @Override
     public List<String> command(int node) {
-        List<String> command = new ArrayList<>(
-                Program.jar("server/app/target/trimtab-server.jar").command());
+        List<String> command =
+                new ArrayList<>(Program.jar(earlierJars.getOrDefault(node, JAR)).command());
         command.add(1, "-Djdk.net.hosts.file=" + cluster.folder(node).resolve("hosts"));
         if (clockOptions.containsKey(node)) {
             command.add(1, clockOptions.remove(node));
@@ -127,7 +159,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
                 "cluster-snapshot-kibibytes",
                 "128",
                 "cluster-election-timeout-ms",
-                "1000",
+                Long.toString(ELECTION_TIMEOUT.toMillis()),
                 "commit-timeout-ms",
                 "5000");
     }
@@ -164,6 +196,14 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         });
     }
 
+    /** The same for only the connections that are opened to this node, or for only those that it opens. */
+    void blockOneWay(int node, boolean isInbound) {
+        others(node)
+                .forEach(other -> Objects.requireNonNull(
+                                ways.get(isInbound ? List.of(other, node) : List.of(node, other)))
+                        .forEach(Relay::block));
+    }
+
     void heal() {
         ways.values().forEach(relays -> relays.forEach(Relay::unblock));
     }
@@ -172,6 +212,14 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     Path data(int node) {
         Path data = cluster.folder(node).resolve("data");
         return disks.containsKey(node) ? Path.of("/proc/" + disks.get(node).pid() + "/root" + data) : data;
+    }
+
+    /** Whether the node has begun to receive a snapshot, and has not put it in place. */
+    boolean isReceivingSnapshot(int node) throws IOException {
+        try (Stream<Path> clusters = Files.list(data(node).resolve("cluster"))) {
+            return clusters.map(folder -> folder.resolve("tmp").toFile().list())
+                    .anyMatch(transfers -> transfers != null && transfers.length > 0);
+        }
     }
 
     boolean hasSmallDisks() {

@@ -43,6 +43,9 @@ final class RegisterClients implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
 
+    /** Writes resume within this time: 15 s with the default election timeout. */
+    private static final Duration PROMISE = FaultyCluster.ELECTION_TIMEOUT.multipliedBy(20);
+
     /** Also the clients of a later load write values of their own. */
     private static final AtomicLong values = new AtomicLong();
 
@@ -53,6 +56,9 @@ final class RegisterClients implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     private final Map<Integer, AtomicLong> acknowledged = new ConcurrentHashMap<>();
+    /** Holds for each node when its newest acknowledged write began. */
+    private final Map<Integer, Long> newestBegan = new ConcurrentHashMap<>();
+
     private final Map<Integer, String> lastFailures = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
@@ -125,6 +131,7 @@ final class RegisterClients implements AutoCloseable {
                 outcome.kind(), value, outcome.transaction(), node, began, System.nanoTime()));
         if (outcome.kind() == Kind.ACKNOWLEDGED) {
             acknowledged.computeIfAbsent(node, _ -> new AtomicLong()).incrementAndGet();
+            newestBegan.merge(node, began, Math::max);
         }
     }
 
@@ -212,8 +219,18 @@ final class RegisterClients implements AutoCloseable {
         }
     }
 
-    /** Waits until each of these nodes has acknowledged further writes. */
+    /** Asserts that writes resume in the promised time, and waits until each of these nodes has acknowledged further ones. */
     void awaitWritesAt(List<Integer> nodes) {
+        long asked = System.nanoTime();
+        Duration pause = MachineTime.until(
+                () -> nodes.stream().anyMatch(node -> newestBegan.getOrDefault(node, asked) > asked), PROMISE);
+        System.out.printf(
+                "  writes resume after %d ms, which are %d ms of the clock%n",
+                pause.toMillis(), (System.nanoTime() - asked) / 1_000_000);
+        if (pause.compareTo(PROMISE) > 0) {
+            throw new AssertionError("writes do not resume at the nodes " + nodes + ": " + lastFailures
+                    + cluster.nodes().stream().map(this::describe).toList());
+        }
         for (int node : nodes) {
             AtomicLong count = acknowledged.computeIfAbsent(node, _ -> new AtomicLong());
             long before = count.get();

@@ -82,4 +82,9 @@ public record Identities(
             return identity;
         };
     }
+
+    /** Checks a password that nobody has. The first check of a process takes several times as long as later ones. */
+    public static void warmUp() {
+        var _ = PasswordHash.ofNobody().matches("");
+    }
 }

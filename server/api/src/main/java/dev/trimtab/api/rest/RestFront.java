@@ -196,11 +196,11 @@ public final class RestFront implements AutoCloseable {
         }
         response.setStatus(isUp ? 200 : 503);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Media.JSON.type()).put(HttpHeader.CACHE_CONTROL, "no-store");
-        Content.Sink.write(
-                response,
-                true,
-                Json.object().put("status", isUp ? "up" : "down").toString(),
-                callback);
+        var body = Json.object().put("status", isUp ? "up" : "down");
+        if (!isUp) {
+            body.put("reason", routing.whyNotReady());
+        }
+        Content.Sink.write(response, true, body.toString(), callback);
         return true;
     }
 

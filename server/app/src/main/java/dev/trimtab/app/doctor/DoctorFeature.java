@@ -12,9 +12,6 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -71,15 +68,10 @@ public record DoctorFeature(ServerParts parts) implements Feature {
 
     /** The archive is whole before the answer begins, so that a failure is an error and not a short file. */
     private void bundle(Call<?> call) {
-        var archive = new ByteArrayOutputStream();
-        try {
-            new SupportBundle(parts, diagnose(call, Optional.empty())).writeTo(archive);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the support bundle cannot be written", e);
-        }
+        byte[] archive = SupportBundle.ofServer(parts, diagnose(call, Optional.empty()));
         call.ctx()
                 .contentType("application/zip")
                 .header("Content-Disposition", "attachment; filename=\"trimtab-support.zip\"")
-                .result(archive.toByteArray());
+                .result(archive);
     }
 }

@@ -1,6 +1,8 @@
 package dev.trimtab.app.doctor;
 
+import com.google.common.collect.ImmutableMap;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.DataNode;
@@ -10,13 +12,17 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.instruments.RecentLog;
 import dev.trimtab.store.version.Versions;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +33,7 @@ import java.util.zip.ZipOutputStream;
  * The archive for a bug report. Each part is chosen from what cannot hold a secret: names, codes and numbers. No message of a backend, and
  * no text of an error, is among them.
  */
-record SupportBundle(ServerParts parts, List<Diagnosis.Result> findings) {
+public final class SupportBundle {
     private static final int LINES_MAX = 200_000;
 
     /** People also name targets and loops after IMSIs, ICCIDs and phone numbers. The decimals of a metric's value are no such name. */
@@ -36,18 +42,42 @@ record SupportBundle(ServerParts parts, List<Diagnosis.Result> findings) {
     private static final List<String> STATE_LEAVES = List.of(
             "connection", "sync", "cause", "intended-revision", "applied-revision", "last-contact", "unsaved-cause");
 
-    void writeTo(OutputStream out) throws IOException {
-        try (var zip = new ZipOutputStream(out)) {
-            add(zip, "versions.txt", versions());
-            add(zip, "doctor.txt", findings.stream().map(one -> one.status() + " " + one.check()));
-            add(zip, "settings.txt", parts.config().shown().stream());
-            add(zip, "targets.txt", targets());
-            add(zip, "controllers.txt", parts.supervisor().status().stream().map(SupportBundle::line));
-            add(zip, "members.txt", parts.cluster().get().nodes().stream().map(SupportBundle::line));
+    private SupportBundle() {}
+
+    /** Returns the bundle of a server whose services run. */
+    static byte[] ofServer(ServerParts parts, List<Diagnosis.Result> findings) {
+        return zip(
+                parts.config(),
+                parts.cluster().get(),
+                parts.metrics().get(),
+                ImmutableMap.of(
+                        "versions.txt", Stream.concat(versions(parts.kernel().clock()), modelsAndAdapters(parts)),
+                        "doctor.txt", findings.stream().map(one -> one.status() + " " + one.check()),
+                        "targets.txt", targets(parts),
+                        "controllers.txt", parts.supervisor().status().stream().map(SupportBundle::line)));
+    }
+
+    /** Returns the parts that a node of a cluster has without a leader. */
+    public static byte[] ofNode(ServerConfig config, ClusterStatus cluster, byte[] metrics) {
+        return zip(config, cluster, metrics, Map.of("versions.txt", versions(Clock.systemUTC())));
+    }
+
+    private static byte[] zip(
+            ServerConfig config, ClusterStatus cluster, byte[] metrics, Map<String, Stream<String>> further) {
+        var archive = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(archive)) {
+            for (Map.Entry<String, Stream<String>> file : further.entrySet()) {
+                add(zip, file.getKey(), file.getValue());
+            }
+            add(zip, "settings.txt", config.shown().stream());
+            add(zip, "members.txt", cluster.nodes().stream().map(SupportBundle::line));
             add(zip, "log.txt", RecentLog.lines().stream());
-            add(zip, "metrics.txt", new String(parts.metrics().get(), StandardCharsets.UTF_8).lines());
+            add(zip, "metrics.txt", new String(metrics, StandardCharsets.UTF_8).lines());
             addThreads(zip);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the support bundle cannot be written", e);
         }
+        return archive.toByteArray();
     }
 
     private static void add(ZipOutputStream zip, String name, Stream<String> lines) throws IOException {
@@ -57,26 +87,28 @@ record SupportBundle(ServerParts parts, List<Diagnosis.Result> findings) {
         }
     }
 
-    private Stream<String> versions() {
-        Versions all = Versions.with(
-                parts.kernel().models().all().stream().map(ServedModel::id).toList(), parts.adapters());
+    private static Stream<String> versions(InstantSource clock) {
+        Versions own = Versions.with(List.of(), List.of());
         Runtime runtime = Runtime.getRuntime();
         return Stream.of(
-                        Stream.of(
-                                "trimtab " + all.server(),
-                                "data format " + all.dataFormat(),
-                                "java " + Runtime.version() + " " + System.getProperty("java.vendor"),
-                                System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
-                                        + System.getProperty("os.arch"),
-                                runtime.availableProcessors() + " processors, " + (runtime.maxMemory() >> 20)
-                                        + " MiB of heap",
-                                "written at " + parts.kernel().clock().instant()),
-                        all.models().stream().map(part -> "model " + part.name() + " " + part.version()),
-                        all.adapters().stream().map(part -> "adapter " + part.name() + " " + part.version()))
-                .flatMap(lines -> lines);
+                "trimtab " + own.server(),
+                "data format " + own.dataFormat(),
+                "java " + Runtime.version() + " " + System.getProperty("java.vendor"),
+                System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
+                        + System.getProperty("os.arch"),
+                runtime.availableProcessors() + " processors, " + (runtime.maxMemory() >> 20) + " MiB of heap",
+                "written at " + clock.instant());
     }
 
-    private Stream<String> targets() {
+    private static Stream<String> modelsAndAdapters(ServerParts parts) {
+        Versions all = Versions.with(
+                parts.kernel().models().all().stream().map(ServedModel::id).toList(), parts.adapters());
+        return Stream.concat(
+                all.models().stream().map(part -> "model " + part.name() + " " + part.version()),
+                all.adapters().stream().map(part -> "adapter " + part.name() + " " + part.version()));
+    }
+
+    private static Stream<String> targets(ServerParts parts) {
         Targets targets = parts.kernel().targets();
         return targets.matching(Selector.parse("*")).stream().map(target -> {
             DataNode state = parts.targetStatus().apply(target);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the newest cluster version that it knows
  * @param clusterVersion the version that the cluster writes
  * @param problem what keeps it from working; empty if nothing does
+ * @param stall the {@link Stall#word}; null if it has none, and from a node of an earlier release
  * @param members as far as it knows
  * @param inventory null from a node of an earlier release
  */
@@ -31,6 +32,7 @@ public record NodeStatus(
         int version,
         int clusterVersion,
         String problem,
+        @Nullable String stall,
         List<Member> members,
         @Nullable Inventory inventory) {
     public NodeStatus {
@@ -39,6 +41,10 @@ public record NodeStatus(
 
     /** A member in the configuration of a cluster. */
     public record Member(String name, String address) {}
+
+    public boolean has(Stall cause) {
+        return cause.word().equals(stall);
+    }
 
     public boolean hasMember(String member) {
         return members.stream().anyMatch(one -> one.name().equals(member));

@@ -1,6 +1,7 @@
 package dev.trimtab.instruments.metrics;
 
 import dev.trimtab.cluster.status.NodeStatus;
+import dev.trimtab.cluster.status.Stall;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,5 +16,9 @@ public record ClusterMetrics(Supplier<NodeStatus> node) implements Consumer<Samp
                 .add(status.members().size());
         samples.gauge("cluster_term", "The Raft term; it rises with each election")
                 .add(status.term());
+        var stalled = samples.gauge("cluster_stalled", "1 while this node takes no writes for this cause", "cause");
+        for (Stall cause : Stall.values()) {
+            stalled.add(status.has(cause) ? 1 : 0, cause.word());
+        }
     }
 }

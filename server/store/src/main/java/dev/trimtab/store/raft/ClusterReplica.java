@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.log.StoreState;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -26,6 +27,7 @@ final class ClusterReplica {
     private final int versionKnown;
     private volatile int version;
     private volatile long generation;
+    private volatile long lastTransaction;
     private long term;
 
     /** @param versionKnown the newest cluster version that this program reads, and that of a new cluster */
@@ -48,6 +50,11 @@ final class ClusterReplica {
         return generation;
     }
 
+    /** Does not wait for the replica's lock, which a hanging disk can hold. */
+    long lastTransaction() {
+        return lastTransaction;
+    }
+
     /** Applies an entry. The answer is empty if it has no operation, or is fenced. */
     Optional<StoreAnswer> apply(long entryTerm, long index, ClusterEntry entry) throws IOException {
         requireKnown(entry.version());
@@ -63,7 +70,9 @@ final class ClusterReplica {
             return Optional.of(new StoreAnswer(index, List.of(), 0));
         }
         var operation = replica.decode(index, entry.operation());
-        return Optional.of(replica.apply(index, term, operation));
+        StoreAnswer answer = replica.apply(index, term, operation);
+        lastTransaction = replica.view().read(StoreState::lastIndex);
+        return Optional.of(answer);
     }
 
     private void requireKnown(int needed) throws IOException {
@@ -104,6 +113,7 @@ final class ClusterReplica {
             generation = in.readLong();
             term = in.readLong();
             replica.readFrom(in);
+            lastTransaction = replica.view().read(StoreState::lastIndex);
         }
     }
 }

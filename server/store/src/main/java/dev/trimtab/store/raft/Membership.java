@@ -64,6 +64,11 @@ public record Membership(UUID cluster, String name, String address, boolean isAd
         return data.cluster().resolve(cluster.toString());
     }
 
+    /** The file of the {@link DiskProbe}. */
+    Path probe(DataFolder data) {
+        return data.cluster().resolve(cluster + ".probe");
+    }
+
     /** The state with which the first member begins, until it is a snapshot. */
     Path seed(DataFolder data) {
         return data.cluster().resolve(cluster + ".seed");

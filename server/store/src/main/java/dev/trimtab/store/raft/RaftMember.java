@@ -2,7 +2,6 @@ package dev.trimtab.store.raft;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.trimtab.core.log.StoreState;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import java.io.IOException;
@@ -39,6 +38,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +51,7 @@ public final class RaftMember implements AutoCloseable {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CLOSE_POLL = Duration.ofMillis(20);
     private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(10);
 
     private final Membership membership;
@@ -65,6 +66,9 @@ public final class RaftMember implements AutoCloseable {
     private final DivisionInfo info;
     private final RaftGroupId group;
     private final RatisConnections connections;
+    private final Candidacy candidacy;
+    private final DiskProbe disk;
+    private final Duration electionOverdue;
     /** What it had at its start. Checkpoints may be as new as that. */
     private final long lastIndexAtStart;
 
@@ -72,6 +76,9 @@ public final class RaftMember implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     /** The newest request for a snapshot. Ratis does not answer it when it closes. */
     private volatile CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
+
+    private volatile CompletableFuture<?> newestEntry = CompletableFuture.completedFuture(null);
+    private volatile boolean isClosed;
 
     /** A member as the configuration of the cluster has it. */
     public record Peer(String name, String address) {
@@ -88,6 +95,10 @@ public final class RaftMember implements AutoCloseable {
             throws IOException {
         this.membership = membership;
         this.settings = settings;
+        this.candidacy = new Candidacy(cluster.electionTimeout(), System::nanoTime);
+        this.disk =
+                new DiskProbe(membership.probe(data), cluster.electionTimeout().multipliedBy(2));
+        this.electionOverdue = cluster.electionTimeout().multipliedBy(4);
         this.space = new DiskSpace(data.raft(), settings.bounds());
         if (space.isShort()) {
             throw space.full();
@@ -103,15 +114,13 @@ public final class RaftMember implements AutoCloseable {
         files.deleteReplacedBy(machine.getStateMachineStorage().newestIndex());
         this.group = RaftGroupId.valueOf(membership.cluster());
         RaftPeer self = new Peer(membership.name(), membership.address()).toRatis();
-        // Only the first member names itself. Any other must not hold an election before it has heard from the cluster.
-        boolean isFirst = Files.exists(membership.seed(data));
         this.server = RaftServer.newBuilder()
                 .setServerId(self.getId())
-                .setGroup(RaftGroup.valueOf(group, isFirst ? List.of(self) : List.of()))
+                .setGroup(RaftGroup.valueOf(group, initialPeers(self, files, data)))
                 .setOption(Files.exists(membership.folder(data)) ? StartupOption.RECOVER : StartupOption.FORMAT)
                 .setStateMachine(machine)
                 .setProperties(RatisOptions.properties(cluster, data))
-                .setParameters(RatisOptions.parameters(tls))
+                .setParameters(RatisOptions.parameters(tls, candidacy))
                 .build();
         try {
             server.start();
@@ -123,6 +132,18 @@ public final class RaftMember implements AutoCloseable {
         this.info = division.getInfo();
         this.connections = new RatisConnections(division, machine, cluster.electionTimeout());
         this.lastIndexAtStart = division.getRaftLog().getNextIndex() - 1;
+    }
+
+    /**
+     * Ratis falls back to these members for a moment at each chunk of a snapshot, and closes itself if an election then finds it missing. Only
+     * the first member may be alone among them: any other would elect itself.
+     */
+    private List<RaftPeer> initialPeers(RaftPeer self, RatisLogFiles files, DataFolder data) throws IOException {
+        if (Files.exists(membership.seed(data))) {
+            return List.of(self);
+        }
+        List<RaftPeer> known = files.lastKnownPeers();
+        return membership.isAdded() && known.size() > 1 && known.contains(self) ? known : List.of();
     }
 
     public String name() {
@@ -177,7 +198,7 @@ public final class RaftMember implements AutoCloseable {
     }
 
     boolean leads(long term) {
-        return info.isLeader() && info.isAlive() && info.getCurrentTerm() == term;
+        return info.isLeader() && info.isAlive() && info.getCurrentTerm() == term && !candidacy.hasGivenUp(term);
     }
 
     /** Returns false after Ratis has closed itself, as it does for a member that was removed, and after some faults. */
@@ -185,15 +206,35 @@ public final class RaftMember implements AutoCloseable {
         return info.isAlive();
     }
 
+    /** Whether Raft takes this member for the leader, even if it has given up or cannot commit. */
+    public boolean isElected() {
+        return info.isLeader();
+    }
+
     /**
-     * Whether this member should have stood for election long ago. Ratis waits while a message of the leader is being handled, and does not count off one
-     * that has failed.
+     * Whether Raft has unfinished work here: an entry to commit or to store, a snapshot to install, or an overdue election. Ratis holds no
+     * election while it handles a message of the leader, and does not count off one that has failed. Never waits for the disk.
      */
-    public boolean missesElection(Duration silence) {
+    public boolean hasWork() {
+        if (machine.isInstalling()) {
+            return true;
+        }
+        if (info.isLeader()) {
+            return !info.isLeaderReady() || !newestEntry.isDone();
+        }
         var follower = info.getRoleInfoProto().getFollowerInfo();
         return follower.getOutstandingOp() != 0
-                && follower.getLeaderInfo().getLastRpcElapsedTimeMs() > silence.toMillis()
-                && !isInstallingSnapshot();
+                || follower.getLeaderInfo().getLastRpcElapsedTimeMs() > electionOverdue.toMillis()
+                || (leader().isPresent() && machine.getLastAppliedTermIndex().getTerm() < term());
+    }
+
+    /** Returns a number that changes while this member receives, installs or applies something. Never waits for the disk. */
+    public long progress() {
+        return machine.progress();
+    }
+
+    public DiskProbe disk() {
+        return disk;
     }
 
     /** Whether a leader is known, and this member has applied its log but for the last moments. */
@@ -221,7 +262,7 @@ public final class RaftMember implements AutoCloseable {
     }
 
     public long lastTransaction() {
-        return state.replica().view().read(StoreState::lastIndex);
+        return state.lastTransaction();
     }
 
     public long snapshotIndex() {
@@ -261,7 +302,7 @@ public final class RaftMember implements AutoCloseable {
     }
 
     CompletableFuture<RaftClientReply> submit(byte[] entry) throws IOException {
-        return server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+        CompletableFuture<RaftClientReply> reply = server.submitClientRequestAsync(RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(server.getId())
                 .setGroupId(group)
@@ -269,6 +310,8 @@ public final class RaftMember implements AutoCloseable {
                 .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build());
+        newestEntry = reply;
+        return reply;
     }
 
     /** Whether it is time for a snapshot, if one is wanted after every {@code logBytes}. */
@@ -338,10 +381,16 @@ public final class RaftMember implements AutoCloseable {
                 timeout.multipliedBy(2));
     }
 
-    /** Gives up the leadership, if it has it, and leaves the next election to the others. */
+    /** Gives up the leadership, if it has it, and leaves the next election to the others. That also works while the disk hangs. */
     public void stepDown() {
+        if (peers().size() == 1) {
+            return;
+        }
+        candidacy.abstain();
+        long term = term();
         try {
-            if (info.isLeader() && peers().size() > 1) {
+            if (info.isLeader()) {
+                candidacy.giveUp(term);
                 await(
                         server.transferLeadershipAsync(new TransferLeadershipRequest(
                                 client,
@@ -373,6 +422,11 @@ public final class RaftMember implements AutoCloseable {
         }
     }
 
+    /** Whether {@link #close} has ended Raft, so that the folder may be opened again. */
+    public boolean isClosed() {
+        return isClosed;
+    }
+
     /** The store of {@link #openStore} must be closed first. Ratis waits for its threads without a timeout, so this has one. */
     @Override
     public void close() {
@@ -391,7 +445,12 @@ public final class RaftMember implements AutoCloseable {
     private void closeServer() {
         try {
             server.close();
-        } catch (IOException e) {
+            // If Ratis has begun to close itself, the call does not wait for that.
+            while (info != null && info.getLifeCycleState() != LifeCycle.State.CLOSED) {
+                Thread.sleep(CLOSE_POLL);
+            }
+            isClosed = !Thread.currentThread().isInterrupted();
+        } catch (IOException | InterruptedException e) {
             LOG.atWarn().setCause(e).log("the log did not close cleanly");
         }
     }

@@ -13,9 +13,10 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
 /**
- * Drops the connections to members that may be dead. Used by one thread.
+ * Drops the connections to members that may be dead, and keeps a follower's others open. Used by one thread.
  *
  * <p>A machine that dies closes no socket. Ratis has no keepalive, so it would write to the old address until TCP gives up, after 15 minutes. A
  * new connection looks the name up again. See ADR 96.
@@ -71,14 +72,19 @@ final class RatisConnections {
         return silences;
     }
 
-    /** Replaces the connection to a member by a live one. It sends a pre-vote for term 0, which changes nothing. Thread-safe. */
+    /** Replaces the connection to a member by a live one. Thread-safe. */
     boolean open(RaftPeerId peer) {
+        drop(peer);
+        return answers(peer);
+    }
+
+    /** Sends a pre-vote for term 0, which changes nothing. */
+    private boolean answers(RaftPeerId peer) {
         var header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(division.getId().toByteString())
                 .setReplyId(peer.toByteString())
                 .setRaftGroupId(RaftGroupIdProto.newBuilder()
                         .setId(division.getMemberId().getGroupId().toByteString()));
-        drop(peer);
         try {
             var _ = division.getRaftServer()
                     .getServerRpc()
@@ -87,7 +93,7 @@ final class RatisConnections {
                             .setPreVote(true)
                             .build());
             return true;
-        } catch (IOException _) {
+        } catch (IOException | StatusRuntimeException _) {
             return false;
         }
     }
@@ -111,8 +117,21 @@ final class RatisConnections {
             });
         } else if (now.role() == Role.WITHOUT_LEADER) {
             others().forEach(peer -> dropAtMostEvery(silenceMax, peer, false));
-        } else if (isNew) { // a follower sends nothing, and needs live connections at the next election
-            others().forEach(this::drop);
+        } else {
+            others().forEach(this::keepOpen);
+        }
+    }
+
+    /** A follower sends nothing until the next election, which would then wait for a handshake, in code that has never run. */
+    private void keepOpen(RaftPeerId peer) {
+        Long last = since.get(peer);
+        if (last == null || System.nanoTime() - last > silenceMax.toNanos()) {
+            since.put(peer, System.nanoTime());
+            Thread.ofVirtual().name("trimtab-raft-ping").start(() -> {
+                if (!answers(peer)) {
+                    drop(peer);
+                }
+            });
         }
     }
 

@@ -5,8 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -16,7 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,6 +116,18 @@ final class RatisLogFiles {
             LOG.atWarn()
                     .addKeyValue("term", term)
                     .log("a full disk has destroyed the member's term; it goes on in a higher one");
+        }
+    }
+
+    /** The members as Ratis has last written them down; empty if it has not. */
+    List<RaftPeer> lastKnownPeers() throws IOException {
+        Path file = vote.resolveSibling("raft-meta.conf");
+        try {
+            return ProtoUtils.toRaftPeers(LogEntryProto.parseFrom(Files.readAllBytes(file))
+                    .getConfigurationEntry()
+                    .getPeersList());
+        } catch (NoSuchFileException | InvalidProtocolBufferException _) { // Ratis also starts without it
+            return List.of();
         }
     }
 

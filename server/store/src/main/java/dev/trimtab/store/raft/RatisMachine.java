@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -46,6 +47,8 @@ final class RatisMachine extends BaseStateMachine {
 
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
     private final AtomicBoolean isInstalling = new AtomicBoolean();
+    private final AtomicLong chunks = new AtomicLong();
+    private final WorkMeter work = new WorkMeter();
 
     private volatile long sentAt = System.nanoTime() - Duration.ofDays(1).toNanos();
 
@@ -70,6 +73,7 @@ final class RatisMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
+        work.begin();
         try {
             if (state.version() == 0) {
                 throw new IOException("the log has no snapshot to begin with");
@@ -83,6 +87,8 @@ final class RatisMachine extends BaseStateMachine {
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
             throw new IllegalStateException("entry " + entry.getIndex() + " could not be applied", e);
+        } finally {
+            work.end();
         }
     }
 
@@ -95,10 +101,13 @@ final class RatisMachine extends BaseStateMachine {
     public long takeSnapshot() throws IOException {
         TermIndex position = getLastAppliedTermIndex();
         bytesSinceSnapshot.set(0);
+        work.begin();
         try {
             snapshots.take(position);
         } catch (UncheckedIOException e) {
             throw e.getCause(); // Ratis keeps the log and goes on
+        } finally {
+            work.end();
         }
         return position.getIndex();
     }
@@ -109,21 +118,38 @@ final class RatisMachine extends BaseStateMachine {
      */
     @Override
     public void pause() {
-        if (!isInstalling.compareAndSet(false, true)) {
+        if (isInstalling() || !hasRatisReloaded()) {
             throw new IllegalStateException("the snapshot before it is not installed yet");
         }
+        isInstalling.set(true);
+        work.begin();
         try {
             snapshots.forceReceived();
             awaitLogWritten();
         } catch (IOException e) {
             fail(e);
             throw new UncheckedIOException(e);
+        } finally {
+            work.end();
         }
+    }
+
+    /** Ratis notes the end of an installation a moment after {@link #reinitialize}, and would forget one that begins in between. */
+    private boolean hasRatisReloaded() {
+        try {
+            return division().getInfo().getLastAppliedIndex() >= snapshotIndex() || state.version() == 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private RaftServer.Division division() throws IOException {
+        return getServer().join().getDivision(getGroupId());
     }
 
     /** Ratis drops what its log has yet to write when it installs a snapshot, and then misses a file. */
     private void awaitLogWritten() throws IOException {
-        RaftLog log = getServer().join().getDivision(getGroupId()).getRaftLog();
+        RaftLog log = division().getRaftLog();
         long deadline = System.nanoTime() + FLUSH_WAIT.toNanos();
         while (log.getFlushIndex() < log.getNextIndex() - 1 && deadline - System.nanoTime() > 0) {
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
@@ -133,6 +159,7 @@ final class RatisMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         readers.acquireUninterruptibly();
+        work.begin();
         try {
             setLastAppliedTermIndex(snapshots.load().orElseThrow());
             bytesSinceSnapshot.set(0);
@@ -141,6 +168,7 @@ final class RatisMachine extends BaseStateMachine {
             fail(e);
             throw e;
         } finally {
+            work.end();
             readers.release();
         }
     }
@@ -153,6 +181,19 @@ final class RatisMachine extends BaseStateMachine {
     /** Whether a snapshot waits for the readers to close, or is being installed. */
     boolean isInstalling() {
         return isInstalling.get();
+    }
+
+    /** Ratis calls this for each chunk of a snapshot. Chunks that arrive during an installation are refused in the end. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        if (!isInstalling()) {
+            chunks.incrementAndGet();
+        }
+    }
+
+    /** Returns a number that changes while entries are applied, and while a snapshot is received, installed or taken. */
+    long progress() {
+        return getLastAppliedTermIndex().getIndex() + chunks.get() + work.reading();
     }
 
     /** Lets one set of services read the replica, until {@link #endReading}; false if a snapshot is being installed. */

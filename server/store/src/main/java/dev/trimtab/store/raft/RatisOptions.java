@@ -40,7 +40,7 @@ final class RatisOptions {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(data.cluster().toAbsolutePath().toFile()));
-        RaftConfigKeys.Rpc.setType(properties, new PacedSnapshots());
+        RaftConfigKeys.Rpc.setType(properties, new RatisTransport());
         GrpcConfigKeys.Server.setHost(properties, cluster.listen());
         GrpcConfigKeys.Server.setPort(properties, cluster.address().port());
         // One connection to each member: under load, heartbeats then cost no stream of their own.
@@ -67,10 +67,11 @@ final class RatisOptions {
         Rpc.setRequestTimeout(properties, time(election.multipliedBy(4)));
         // A new member answers nothing while it installs a large snapshot.
         RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
-        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, time(PacedSnapshots.CHUNK_TIMEOUT));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestTimeout(properties, time(RatisAppender.CHUNK_TIMEOUT));
         // After a pause of a minute Ratis would close itself. Terms and the lease make that needless.
         RaftServerConfigKeys.setCloseThreshold(properties, time(Duration.ofDays(365)));
-        // A leader that lost its majority would not stand for election for 10 s.
+        // A leader that lost its majority would not stand for election for 10 s. Ratis also steps down after a pause of
+        // the JVM that is this long, as it would for the answers that are missing then.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(election.multipliedBy(2)));
         // A member that returns would wait up to 5 s for the leader's next try.
         Log.Appender.setRetryPolicy(properties, "10ms,10, 200ms,1000000000");
@@ -94,8 +95,9 @@ final class RatisOptions {
         Snapshot.setCreationGap(properties, 1);
     }
 
-    static Parameters parameters(ClusterTls tls) {
+    static Parameters parameters(ClusterTls tls, Candidacy candidacy) {
         var parameters = new Parameters();
+        parameters.put(RatisTransport.CANDIDACY, candidacy, Candidacy.class);
         GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keyManager(), tls.trustManager(), true));
         return parameters;
     }

@@ -1,0 +1,121 @@
+package dev.trimtab.app;
+
+import static dev.trimtab.app.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.Stall;
+import dev.trimtab.store.tls.TestCertificate;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node does and says when it makes no progress. The faults of disks and networks are in {@code ClusterFaultsTest}. */
+@Tag("rare")
+class ClusterStallsTest {
+    /** Ratis never counts off a message of the leader whose handling fails here. */
+    private static final String AFTER_APPEND = "RaftServerImpl.appendEntries.logComplete";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void stuckFollowerRestartsItsRaftAndANodeWithoutLeaderSaysWhyAndGivesABundle() throws Exception {
+        try (var cluster = new TestCluster(folder).create(2, Map.of("cluster-election-timeout-ms", "1000"))) {
+            int follower = makeAFollowerStuck(cluster);
+
+            await().atMost(PATIENCE).until(() -> cluster.describe(follower).ready());
+            assertThat(cluster.server(follower).failure()).isNotDone();
+            cluster.awaitAll();
+
+            cluster.stop(3 - follower);
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(cluster.describe(follower).has(Stall.NO_LEADER)).isTrue();
+                assertThat(cluster.rest(follower, "GET", "/api/v1/health", "")
+                                .body()
+                                .toString())
+                        .contains("down", Stall.NO_LEADER.sentence());
+            });
+            assertThat(cluster.rest(follower, "GET", "/api/v1/live", "").status())
+                    .isEqualTo(200);
+            assertBundle(cluster, follower);
+        }
+    }
+
+    /** Returns when its restart has begun. An election ends the fault, so it is caused again in each term. */
+    private static int makeAFollowerStuck(TestCluster cluster) {
+        List<String> names =
+                List.of(cluster.describe(1).name(), cluster.describe(2).name());
+        Set<Long> terms = new HashSet<>();
+        var isDue = new AtomicBoolean();
+        CodeInjectionForTesting.put(AFTER_APPEND, (member, _, _) -> {
+            if (names.contains(member.toString()) && isDue.getAndSet(false)) {
+                throw new IllegalStateException("an append fails");
+            }
+            return true;
+        });
+        try {
+            return await().atMost(PATIENCE)
+                    .until(
+                            () -> {
+                                if (terms.add(cluster.describe(1).term())) {
+                                    isDue.set(true);
+                                }
+                                return Stream.of(1, 2)
+                                        .filter(node ->
+                                                cluster.describe(node).problem().contains("restarted its Raft"))
+                                        .findFirst();
+                            },
+                            Optional::isPresent)
+                    .orElseThrow();
+        } finally {
+            CodeInjectionForTesting.remove(AFTER_APPEND);
+        }
+    }
+
+    private void assertBundle(TestCluster cluster, int node) throws Exception {
+        Path settings = Files.write(
+                folder.resolve("node.conf"),
+                cluster.settings(node).entrySet().stream()
+                        .map(setting -> setting.getKey() + " = " + setting.getValue())
+                        .toList());
+        Path bundle = folder.resolve("bundle.zip");
+
+        assertThat(ClusterCommand.run(List.of("bundle", "", "0", bundle.toString()), Optional.of(settings), _ -> {}))
+                .isZero();
+
+        try (var zip = new ZipFile(bundle.toFile())) {
+            assertThat(text(zip, "members.txt")).contains("UNREACHABLE");
+            assertThat(text(zip, "metrics.txt")).contains("trimtab_cluster_stalled{cause=\"no-leader\"}");
+            assertThat(text(zip, "log.txt")).contains("this node restarts its Raft kind=\"behind\"");
+            assertThat(text(zip, "threads.txt")).contains("cluster-watchdog");
+            assertThat(text(zip, "settings.txt")).doesNotContain(folder.toString());
+        }
+        try (var stranger = TestCluster.client(TestCertificate.make(folder, "stranger"), cluster.certificate())) {
+            assertThatThrownBy(() -> stranger.send(
+                            cluster.address(node), new NodeCommand.SupportBundle(), byte[].class, PATIENCE))
+                    .isInstanceOf(ClusterException.class);
+        }
+    }
+
+    private static String text(ZipFile zip, String name) throws IOException {
+        return new String(zip.getInputStream(zip.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
+    }
+}

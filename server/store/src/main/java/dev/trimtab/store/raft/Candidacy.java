@@ -1,0 +1,91 @@
+package dev.trimtab.store.raft;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this member may lead, and whether it may ask for votes. It acts on the messages that leave, because Ratis's own way to step
+ * down needs a lock that a hanging disk can hold. Thread-safe. See ADR 158.
+ */
+final class Candidacy {
+    /** A follower of Ratis notices a silent leader within four election timeouts. */
+    private static final int ABSTAINED_TIMEOUTS = 6;
+
+    private final Duration abstention;
+    private final LongSupplier nanos;
+    private volatile long givenUpTerm = -1;
+    private long abstainsUntil;
+    /** The term of the last election, if no pre-vote has followed it. */
+    private long election = -1;
+
+    Candidacy(Duration electionTimeout, LongSupplier nanos) {
+        this.abstention = electionTimeout.multipliedBy(ABSTAINED_TIMEOUTS);
+        this.nanos = nanos;
+        this.abstainsUntil = nanos.getAsLong();
+    }
+
+    /** Silences this member as the leader of {@code term}. */
+    void giveUp(long term) {
+        givenUpTerm = term;
+    }
+
+    boolean hasGivenUp(long term) {
+        return term == givenUpTerm;
+    }
+
+    /** Leaves the next election to the others. This member still votes, and stands if a leader hands over to it. */
+    synchronized void abstain() {
+        abstainsUntil = nanos.getAsLong() + abstention.toNanos();
+    }
+
+    /**
+     * Whether a request for a vote may leave. A member that a leader has told to stand would skip the pre-vote in every round, and raise the term
+     * each time. A refused round makes it a follower again.
+     */
+    synchronized boolean mayAsk(boolean isPreVote, long term) {
+        if (isPreVote) {
+            election = -1;
+            return term == 0 || nanos.getAsLong() - abstainsUntil >= 0; // term 0 only opens a connection
+        }
+        if (term == election + 1) {
+            return false;
+        }
+        election = term;
+        return true;
+    }
+
+    /** Returns the same transport, without the requests that may not leave. */
+    GrpcServices guard(GrpcServices transport) {
+        return (GrpcServices) Proxy.newProxyInstance(
+                GrpcServices.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, new Guard(this, transport));
+    }
+
+    /** Returns the transport that was given to {@link #guard}. */
+    static GrpcServices unguarded(Object guarded) {
+        return ((Guard) Proxy.getInvocationHandler(guarded)).transport();
+    }
+
+    private record Guard(Candidacy candidacy, GrpcServices transport) implements InvocationHandler {
+        @Override
+        public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+            if (arguments != null
+                    && arguments[0] instanceof RequestVoteRequestProto request
+                    && !candidacy.mayAsk(request.getPreVote(), request.getCandidateTerm())) {
+                throw new IOException("this member does not stand for election now");
+            }
+            try {
+                return method.invoke(transport, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        }
+    }
+}
