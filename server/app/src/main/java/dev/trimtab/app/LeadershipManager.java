@@ -210,7 +210,7 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
     }
 
     @Override
-    public long progress() {
+    public long effort() {
         return work.reading();
     }
 

@@ -8,60 +8,69 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What other members have lately said of themselves. A leader asks all of them, and a follower asks its leader, on the port to which it
- * forwards requests. Used by one thread, which it never blocks.
+ * forwards requests. It counts ticks, as {@link StallTimer} does. Used by one thread, which it never blocks.
  */
 final class Contacts {
-    private static final int SILENT_AFTER_TIMEOUTS = 4;
-
     private final NodeClient client;
-    private final Duration interval;
+    private final long ticksPerUnit;
+    private final long silentTicks;
     private final Map<RaftMember.Peer, Contact> contacts = new HashMap<>();
+    private final AtomicLong ticks = new AtomicLong();
 
     private final class Contact {
         private volatile @Nullable NodeStatus status;
+
         /** The first answer gets twice the time, because it needs a handshake. */
-        private volatile long heard = System.nanoTime() + SILENT_AFTER_TIMEOUTS * interval.toNanos();
+        private volatile long heard = ticks.get() + silentTicks;
 
         private volatile boolean isAsking;
-        private long due = System.nanoTime();
+        private long due;
 
         void askIfDue(RaftMember.Peer peer) {
-            if (!isAsking && System.nanoTime() - due >= 0) {
+            if (!isAsking && ticks.get() >= due) {
                 isAsking = true;
-                due = System.nanoTime() + interval.toNanos();
+                due = ticks.get() + ticksPerUnit;
                 Thread.ofVirtual().name("trimtab-contact").start(() -> ask(peer));
             }
         }
 
         private void ask(RaftMember.Peer peer) {
             try {
-                client.find(NodeAddress.parse(peer.address()))
-                        .filter(answer -> answer.name().equals(peer.name()))
-                        .ifPresent(answer -> {
-                            status = answer;
-                            heard = System.nanoTime();
-                        });
+                NodeStatus answer = client.send(
+                        NodeAddress.parse(peer.address()),
+                        new NodeCommand.Describe(),
+                        NodeStatus.class,
+                        StallTimer.TICK.multipliedBy(silentTicks));
+                if (answer.name().equals(peer.name())) {
+                    status = answer;
+                    heard = ticks.get();
+                }
+            } catch (ClusterException _) {
+                // The member counts as silent if that lasts.
             } finally {
                 isAsking = false;
             }
         }
 
         boolean isSilent() {
-            return System.nanoTime() - heard > SILENT_AFTER_TIMEOUTS * interval.toNanos();
+            return ticks.get() - heard > silentTicks;
         }
     }
 
     Contacts(NodeClient client, Duration electionTimeout) {
         this.client = client;
-        this.interval = electionTimeout;
+        this.ticksPerUnit = StallTimer.ticksPerUnit(electionTimeout);
+        this.silentTicks = StallTimer.CONFIRMED_UNITS * ticksPerUnit;
     }
 
-    /** Asks those that are due, and returns the recent answers. */
+    /** Counts one tick, asks those that are due, and returns the recent answers. */
     List<NodeStatus> poll(RaftMember member) {
+        ticks.incrementAndGet();
         List<RaftMember.Peer> asked = (member.isElected() ? member.peers().stream() : member.leader().stream())
                 .filter(peer -> !peer.name().equals(member.name()))
                 .toList();

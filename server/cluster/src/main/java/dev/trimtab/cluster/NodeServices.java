@@ -10,7 +10,7 @@ public interface NodeServices {
     String problem();
 
     /** Returns a number that changes while they are at work starting or closing. */
-    long progress();
+    long effort();
 
     /** The store, while they lead. */
     Optional<MemberStore> leading();

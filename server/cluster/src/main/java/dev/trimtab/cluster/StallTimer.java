@@ -14,10 +14,12 @@ final class StallTimer {
     /** The time between two observations. */
     static final Duration TICK = Duration.ofMillis(250);
 
+    /** A hanging disk and a silent member are known only after so many units. The deadline includes them. */
+    static final int CONFIRMED_UNITS = 6;
+
     /** A shorter election timeout does not make disks or the start of services quicker. */
     private static final Duration UNIT_MIN = Duration.ofMillis(750);
 
-    private static final int SUSPECT_UNITS = 2;
     private static final int REPORT_UNITS = 4;
     private static final int DEADLINE_UNITS = 8;
     private static final int DOUBLINGS_MAX = 6;
@@ -30,7 +32,12 @@ final class StallTimer {
     private int failures;
 
     StallTimer(Duration electionTimeout) {
-        this.ticksPerUnit = Comparators.max(electionTimeout, UNIT_MIN).dividedBy(TICK);
+        this.ticksPerUnit = ticksPerUnit(electionTimeout);
+    }
+
+    /** The unit of all deadlines is the election timeout. */
+    static long ticksPerUnit(Duration electionTimeout) {
+        return Comparators.max(electionTimeout, UNIT_MIN).dividedBy(TICK);
     }
 
     /**
@@ -41,18 +48,15 @@ final class StallTimer {
      * @param isClusterWell whether a leader is known that reports no stall
      */
     void observe(@Nullable Stall waitsFor, long progressNow, boolean isClusterWell) {
+        boolean isConfirmed = waitsFor == Stall.DISK || waitsFor == Stall.UNREACHABLE;
         waited = waitsFor != null && waitsFor == cause && progressNow == progress ? waited + 1 : 0;
+        waited = Math.max(waited, isConfirmed ? CONFIRMED_UNITS * ticksPerUnit : 0);
         cause = waitsFor;
         progress = progressNow;
         calm = isClusterWell && stall().isEmpty() ? calm + 1 : 0;
         if (calm >= deadline(DEADLINE_UNITS)) {
             failures = 0;
         }
-    }
-
-    /** Whether it is time to look for the cause. */
-    boolean isSuspect() {
-        return waited >= SUSPECT_UNITS * ticksPerUnit;
     }
 
     /** The stall to report. Unlike the deadline, the time until then never grows. */
@@ -62,12 +66,7 @@ final class StallTimer {
 
     /** Whether it is time for a remedy. */
     boolean isOverdue() {
-        int units = switch (cause) {
-            case RAFT_STOPPED -> 1; // it will make no progress
-            case UNREACHABLE -> REPORT_UNITS; // the followers have waited before they said so
-            case null, default -> DEADLINE_UNITS;
-        };
-        return waited >= deadline(units);
+        return waited >= deadline(cause == Stall.RAFT_STOPPED ? 1 : DEADLINE_UNITS); // a stopped Raft will make no progress
     }
 
     /** Notes a remedy, which doubles the deadline until all has been well for that long. */

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches this member's progress. A stalled leader steps down, a stalled follower restarts its Raft, and one that is cut off or whose disk hangs
- * says so and waits. One thread checks, and never waits for the disk. Another one restarts. Source: ADR 158.
+ * says so and waits. One thread checks, and never waits for the disk or the log. Another one restarts. Source: ADR 158.
  */
 final class Watchdog {
     private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
@@ -26,6 +26,7 @@ final class Watchdog {
     private final Routing routing;
     private final Contacts contacts;
     private final StallTimer timer;
+    private final DiskProbe disk;
     private long heedsTermsFrom = System.nanoTime();
 
     Watchdog(LocalNode node, NodeServices services, Routing routing, NodeClient client) {
@@ -34,6 +35,7 @@ final class Watchdog {
         this.routing = routing;
         this.contacts = new Contacts(client, node.settings().electionTimeout());
         this.timer = new StallTimer(node.settings().electionTimeout());
+        this.disk = new DiskProbe(node.settings().electionTimeout());
     }
 
     /** Is called once in each {@link StallTimer#TICK}. */
@@ -45,36 +47,36 @@ final class Watchdog {
             return;
         }
         List<NodeStatus> others = contacts.poll(member);
+        boolean diskHangs = disk.observe(member.probeFile(), member.progress());
         if (member.isElected() && member.isRunning()) {
-            checkLeader(member, others);
+            checkLeader(member, others, diskHangs);
         } else {
-            checkFollower(member, others.stream().findFirst());
-        }
-        if (timer.isSuspect()) {
-            member.disk().start();
+            checkFollower(member, others.stream().findFirst(), diskHangs);
         }
         node.noteRecentStall(timer.hasFailedLately());
     }
 
-    private void checkLeader(RaftMember member, List<NodeStatus> others) {
+    private void checkLeader(RaftMember member, List<NodeStatus> others, boolean diskHangs) {
         int majority = ClusterStatus.majorityOf(member.peers().size());
-        if (others.stream().filter(other -> other.has(Stall.CUT_OFF)).count() >= majority) {
-            timer.observe(Stall.UNREACHABLE, 0, false);
+        long cutOff = others.stream()
+                .filter(other -> other.has(Stall.CUT_OFF) && other.term() == member.term())
+                .count();
+        if (diskHangs || cutOff >= majority) { // whatever computes meanwhile does not help
+            timer.observe(diskHangs ? Stall.DISK : Stall.UNREACHABLE, 0, false);
         } else if (member.hasWork()) {
-            timer.observe(Stall.NO_COMMIT, member.progress(), true);
+            timer.observe(Stall.NO_COMMIT, member.progress() + member.effort(), true);
         } else {
-            timer.observe(services.leading().isEmpty() ? Stall.NOT_SERVING : null, services.progress(), true);
+            timer.observe(services.leading().isEmpty() ? Stall.NOT_SERVING : null, services.effort(), true);
         }
-        boolean diskHangs = member.disk().hangs();
-        report(diskHangs ? Optional.of(Stall.DISK) : timer.stall());
+        report(timer.stall());
         if (timer.isOverdue() && canOthersLead(others, diskHangs ? majority : majority - 1)) {
             remedy(timer.stall().orElseThrow(), "this node gives up the leadership");
-            member.stepDown();
+            detach(member::stepDown);
         } else if (others.stream().anyMatch(other -> other.term() > member.term())
                 && System.nanoTime() - heedsTermsFrom >= 0) {
             heedsTermsFrom = System.nanoTime() + HIGHER_TERM_PAUSE.toNanos();
-            log.atInfo().log("a member has a higher term, so this node steps down");
-            member.stepDown();
+            detach(() -> log.atInfo().log("a member has a higher term, so this node steps down"));
+            detach(member::stepDown);
         }
     }
 
@@ -87,16 +89,13 @@ final class Watchdog {
         return voters.size() >= votesNeeded && voters.stream().anyMatch(other -> other.ready() || !needsStandby);
     }
 
-    private void checkFollower(RaftMember member, Optional<NodeStatus> leader) {
-        Stall waitsFor = waitsFor(member, leader);
+    private void checkFollower(RaftMember member, Optional<NodeStatus> leader, boolean diskHangs) {
+        Stall waitsFor = diskHangs ? Stall.DISK : waitsFor(member, leader);
         boolean isLeaderStalled = leader.filter(one -> one.stall() != null).isPresent();
-        long progress = waitsFor == Stall.BEHIND ? member.progress() + services.progress() : 0;
+        long progress = waitsFor == Stall.BEHIND ? member.progress() + member.effort() + services.effort() : 0;
         timer.observe(waitsFor, progress, leader.isPresent() && !isLeaderStalled);
         boolean isCutOff = member.leader().filter(contacts::isSilent).isPresent();
-        report(
-                waitsFor == Stall.DISK
-                        ? Optional.of(Stall.DISK)
-                        : timer.stall().or(() -> Optional.of(Stall.CUT_OFF).filter(_ -> isCutOff)));
+        report(timer.stall().or(() -> Optional.of(Stall.CUT_OFF).filter(_ -> isCutOff)));
         if (timer.isOverdue() && (waitsFor == Stall.RAFT_STOPPED || (waitsFor == Stall.BEHIND && !isLeaderStalled))) {
             remedy(waitsFor, "this node restarts its Raft");
             stuck.set(member);
@@ -104,9 +103,6 @@ final class Watchdog {
     }
 
     private @Nullable Stall waitsFor(RaftMember member, Optional<NodeStatus> leader) {
-        if (member.disk().hangs()) {
-            return Stall.DISK;
-        }
         if (!member.isRunning()) {
             return Stall.RAFT_STOPPED;
         }
@@ -119,18 +115,23 @@ final class Watchdog {
     }
 
     private void remedy(Stall stall, String sentence) {
-        log.atWarn().addKeyValue("kind", stall.word()).log(sentence);
+        detach(() -> log.atWarn().addKeyValue("kind", stall.word()).log(sentence));
         timer.fail();
     }
 
     private void report(Optional<Stall> stall) {
         if (!stall.equals(routing.stall())) {
             routing.setStall(stall.orElse(null));
-            stall.ifPresent(cause -> log.atWarn()
+            stall.ifPresent(cause -> detach(() -> log.atWarn()
                     .addKeyValue("kind", cause.word())
                     .addKeyValue("reason", cause.sentence())
-                    .log("this node is stalled"));
+                    .log("this node is stalled")));
         }
+    }
+
+    /** The log may be on the disk that hangs, and Ratis may not answer. */
+    private static void detach(Runnable step) {
+        Thread.ofPlatform().daemon().name("trimtab-watchdog-step").start(step);
     }
 
     /** Restarts a Raft that {@link #check} has found stuck. */

@@ -34,7 +34,16 @@ class StallTimerTest {
         assertThat(untilOverdue(new StallTimer(Duration.ofMillis(300)), Stall.NO_COMMIT))
                 .hasSeconds(6);
         assertThat(untilOverdue(timer, Stall.RAFT_STOPPED)).hasMillis(750);
-        assertThat(untilOverdue(timer, Stall.UNREACHABLE)).hasSeconds(3);
+    }
+
+    @Test
+    void timeThatConfirmedACauseCountsTowardsItsDeadline() {
+        timer.observe(Stall.DISK, 0, false);
+        assertThat(timer.stall()).hasValue(Stall.DISK);
+        assertThat(untilOverdue(timer, Stall.DISK)).hasMillis(1500);
+        assertThat(untilOverdue(timer, Stall.UNREACHABLE)).hasMillis(1500);
+        timer.fail();
+        assertThat(untilOverdue(timer, Stall.DISK)).hasMillis(7500);
     }
 
     @Test

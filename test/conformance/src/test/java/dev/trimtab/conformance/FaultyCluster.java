@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.net.Relay;
+import dev.trimtab.fixtures.net.Ports;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -41,6 +42,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
     private static final String JAR = "server/app/target/trimtab-server.jar";
 
     private final LocalCluster cluster;
+    private final int firstMetricsPort = Ports.freeBlock();
     private final Map<List<Integer>, List<Relay>> ways = new HashMap<>();
     /** Each keeps the mount namespace of one node alive. */
     private final Map<Integer, Process> disks = new HashMap<>();
@@ -154,14 +156,20 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
 
     /** Snapshots come often, so that a node that was away needs one. Commits time out as in production, and the clients allow for it. */
     @Override
-    public Map<String, String> settings() {
+    public Map<String, String> settingsOf(int node) {
         return Map.of(
+                "metrics-port",
+                Integer.toString(metricsPort(node)),
                 "cluster-snapshot-kibibytes",
                 "128",
                 "cluster-election-timeout-ms",
                 Long.toString(ELECTION_TIMEOUT.toMillis()),
                 "commit-timeout-ms",
                 "5000");
+    }
+
+    int metricsPort(int node) {
+        return firstMetricsPort + node;
     }
 
     LocalCluster cluster() {

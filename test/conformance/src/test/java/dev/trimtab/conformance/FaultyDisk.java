@@ -1,8 +1,12 @@
 package dev.trimtab.conformance;
 
 import com.sun.tools.attach.VirtualMachine;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -24,8 +28,8 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * An agent that makes the file channels of one running server slow, or has them hang. A file in the node's folder says which, and deleting it
- * mends the disk.
+ * An agent that makes the disk of one running server slow, or has it hang. The server's log is on that disk too. A file in the node's folder
+ * says which, and deleting it mends the disk.
  */
 public final class FaultyDisk {
     private static final String HANGS = "disk-hangs";
@@ -38,7 +42,20 @@ public final class FaultyDisk {
     /** No write and no fsync of the process returns, until {@link #mend}. */
     static void hang(Path folder, long pid) throws Exception {
         attach(folder, pid);
-        Files.createFile(folder.resolve(HANGS));
+        createPipe(folder.resolve(HANGS));
+    }
+
+    /** Opening this file blocks a thread in the kernel, until {@link #deletePipe}. */
+    static void createPipe(Path pipe) throws IOException, InterruptedException {
+        if (new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor() != 0) {
+            throw new IOException("the pipe " + pipe + " cannot be created");
+        }
+    }
+
+    static void deletePipe(Path pipe) throws IOException {
+        try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {
+            Files.deleteIfExists(pipe);
+        }
     }
 
     /** Each fsync of the process takes a quarter of a second longer, until {@link #mend}. */
@@ -48,7 +65,7 @@ public final class FaultyDisk {
     }
 
     static void mend(Path folder) throws IOException {
-        Files.deleteIfExists(folder.resolve(HANGS));
+        deletePipe(folder.resolve(HANGS));
         Files.deleteIfExists(folder.resolve(IS_SLOW));
     }
 
@@ -76,29 +93,42 @@ public final class FaultyDisk {
 
     /** Runs in the server. The JDK's classes cannot see this one, so they find its hooks among the system properties. */
     public static void agentmain(String folder, Instrumentation instrumentation) throws Exception {
+        File hangs = new File(folder, HANGS);
+        // A write keeps the carrier of a virtual thread, as a real one does.
         Runnable write = () -> {
-            while (Path.of(folder, HANGS).toFile().exists()) {
-                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            if (hangs.exists()) {
+                try {
+                    new FileInputStream(hangs).close();
+                } catch (IOException _) {
+                    // The disk has just been mended.
+                }
             }
         };
+        // An fsync polls, so its thread uses a little processor time. That must not count as progress.
         Runnable force = () -> {
-            write.run();
+            while (hangs.exists()) {
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            }
             if (Path.of(folder, IS_SLOW).toFile().exists()) {
                 LockSupport.parkNanos(SLOW_FORCE.toNanos());
             }
         };
         System.getProperties().put(HOOK + "write", write);
         System.getProperties().put(HOOK + "force", force);
-        Class<?> channel = Class.forName("sun.nio.ch.FileChannelImpl");
+        addHooks(instrumentation, Class.forName("sun.nio.ch.FileChannelImpl"));
+        addHooks(instrumentation, FileOutputStream.class);
+    }
+
+    private static void addHooks(Instrumentation instrumentation, Class<?> type) throws Exception {
         ClassFile classes = ClassFile.of();
-        byte[] changed = bytes(channel);
+        byte[] changed = bytes(type);
         for (String name : new String[] {"write", "force"}) {
             changed = classes.transformClass(
                     classes.parse(changed),
                     ClassTransform.transformingMethodBodies(
                             method -> method.methodName().equalsString(name), runsBeforeReturn(HOOK + name)));
         }
-        instrumentation.redefineClasses(new ClassDefinition(channel, changed));
+        instrumentation.redefineClasses(new ClassDefinition(type, changed));
     }
 
     /** Puts {@code ((Runnable) System.getProperties().get(hook)).run()} before each return. */

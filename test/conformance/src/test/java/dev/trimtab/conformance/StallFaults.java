@@ -10,7 +10,6 @@ import dev.trimtab.cluster.status.Stall;
 import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -39,8 +38,11 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
         load.awaitWritesAt(faulty.others(node));
         awaitHealth(node, Stall.DISK);
         assertThat(get(node, "live").statusCode()).isEqualTo(200);
-        assertThat(logged(node, "restarts its Raft")).hasSize(restarts);
+        assertThat(request(faulty.metricsPort(node), "/metrics").body())
+                .contains("trimtab_cluster_stalled{cause=\"disk\"} 1");
         FaultyDisk.mend(cluster.folder(node));
+        load.awaitWritesAt(List.of(node));
+        assertThat(logged(node, "restarts its Raft")).hasSize(restarts);
     }
 
     void slowDownAllDisks() throws Exception {
@@ -71,16 +73,13 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
     void blockServices(int leader, int follower) throws Exception {
         awaitFirstDeadline(follower);
         Path pipe = faulty.data(follower).resolve(BackupFile.KEY_IDS);
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
-                .isZero();
+        FaultyDisk.createPipe(pipe);
         await().atMost(SETTLED)
                 .ignoreException(ClusterException.class)
                 .until(() -> !cluster.send(leader, new NodeCommand.TransferLeader("node-" + follower))
                         .isEmpty());
         load.awaitWritesAt(faulty.others(follower));
-        try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) { // closing it ends the read
-            Files.delete(pipe);
-        }
+        FaultyDisk.deletePipe(pipe);
     }
 
     /** The leader stops, and the member that it has chosen stands still until another one serves. */
@@ -129,7 +128,11 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
     }
 
     private HttpResponse<String> get(int node, String probe) throws IOException, InterruptedException {
-        var uri = URI.create("http://127.0.0.1:" + cluster.process(node).restPort() + "/api/v1/" + probe);
+        return request(cluster.process(node).restPort(), "/api/v1/" + probe);
+    }
+
+    private static HttpResponse<String> request(int port, String path) throws IOException, InterruptedException {
+        var uri = URI.create("http://127.0.0.1:" + port + path);
         try (var http = HttpClient.newHttpClient()) {
             return http.send(
                     HttpRequest.newBuilder(uri).timeout(SETTLED).build(), HttpResponse.BodyHandlers.ofString());

@@ -64,7 +64,7 @@ public record Membership(UUID cluster, String name, String address, boolean isAd
         return data.cluster().resolve(cluster.toString());
     }
 
-    /** The file of the {@link DiskProbe}. */
+    /** The file that is written to find out whether the disk hangs. */
     Path probe(DataFolder data) {
         return data.cluster().resolve(cluster + ".probe");
     }

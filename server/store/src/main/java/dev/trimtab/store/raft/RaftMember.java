@@ -1,12 +1,15 @@
 package dev.trimtab.store.raft;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +70,7 @@ public final class RaftMember implements AutoCloseable {
     private final RaftGroupId group;
     private final RatisConnections connections;
     private final Candidacy candidacy;
-    private final DiskProbe disk;
+    private final Path probeFile;
     private final Duration electionOverdue;
     /** What it had at its start. Checkpoints may be as new as that. */
     private final long lastIndexAtStart;
@@ -77,7 +80,9 @@ public final class RaftMember implements AutoCloseable {
     /** The newest request for a snapshot. Ratis does not answer it when it closes. */
     private volatile CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
 
-    private volatile CompletableFuture<?> newestEntry = CompletableFuture.completedFuture(null);
+    /** Holds the term of each entry that was submitted and has no answer yet. */
+    private final Multiset<Long> unanswered = ConcurrentHashMultiset.create();
+
     private volatile boolean isClosed;
 
     /** A member as the configuration of the cluster has it. */
@@ -96,8 +101,7 @@ public final class RaftMember implements AutoCloseable {
         this.membership = membership;
         this.settings = settings;
         this.candidacy = new Candidacy(cluster.electionTimeout(), System::nanoTime);
-        this.disk =
-                new DiskProbe(membership.probe(data), cluster.electionTimeout().multipliedBy(2));
+        this.probeFile = membership.probe(data);
         this.electionOverdue = cluster.electionTimeout().multipliedBy(4);
         this.space = new DiskSpace(data.raft(), settings.bounds());
         if (space.isShort()) {
@@ -206,13 +210,13 @@ public final class RaftMember implements AutoCloseable {
         return info.isAlive();
     }
 
-    /** Whether Raft takes this member for the leader, even if it has given up or cannot commit. */
+    /** Whether Raft takes this member for the leader, and it has not given up. It may be unable to commit. */
     public boolean isElected() {
-        return info.isLeader();
+        return info.isLeader() && !candidacy.hasGivenUp(term());
     }
 
     /**
-     * Whether Raft has unfinished work here: an entry to commit or to store, a snapshot to install, or an overdue election. Ratis holds no
+     * Whether Raft has unfinished work here: an entry to commit or to store, a snapshot to install, or an overdue election or step-down. Ratis holds no
      * election while it handles a message of the leader, and does not count off one that has failed. Never waits for the disk.
      */
     public boolean hasWork() {
@@ -220,7 +224,7 @@ public final class RaftMember implements AutoCloseable {
             return true;
         }
         if (info.isLeader()) {
-            return !info.isLeaderReady() || !newestEntry.isDone();
+            return !isElected() || !info.isLeaderReady() || unanswered.contains(term());
         }
         var follower = info.getRoleInfoProto().getFollowerInfo();
         return follower.getOutstandingOp() != 0
@@ -228,13 +232,19 @@ public final class RaftMember implements AutoCloseable {
                 || (leader().isPresent() && machine.getLastAppliedTermIndex().getTerm() < term());
     }
 
-    /** Returns a number that changes while this member receives, installs or applies something. Never waits for the disk. */
+    /** Returns a number that changes when this member has applied an entry, or received a part of a snapshot. Never waits for the disk. */
     public long progress() {
         return machine.progress();
     }
 
-    public DiskProbe disk() {
-        return disk;
+    /** Returns a number that changes while this member computes a long step, such as a snapshot. Never waits for the disk. */
+    public long effort() {
+        return machine.effort();
+    }
+
+    /** A file on the disk of the log, which may be written to test that disk. */
+    public Path probeFile() {
+        return probeFile;
     }
 
     /** Whether a leader is known, and this member has applied its log but for the last moments. */
@@ -302,16 +312,22 @@ public final class RaftMember implements AutoCloseable {
     }
 
     CompletableFuture<RaftClientReply> submit(byte[] entry) throws IOException {
-        CompletableFuture<RaftClientReply> reply = server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+        RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(server.getId())
                 .setGroupId(group)
                 .setCallId(calls.incrementAndGet())
                 .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
                 .setType(RaftClientRequest.writeRequestType())
-                .build());
-        newestEntry = reply;
-        return reply;
+                .build();
+        Long term = term();
+        unanswered.add(term); // before the call, which may wait for a lock of Ratis
+        try {
+            return server.submitClientRequestAsync(request).whenComplete((_, _) -> unanswered.remove(term));
+        } catch (IOException | RuntimeException e) {
+            unanswered.remove(term);
+            throw e;
+        }
     }
 
     /** Whether it is time for a snapshot, if one is wanted after every {@code logBytes}. */

@@ -191,9 +191,13 @@ final class RatisMachine extends BaseStateMachine {
         }
     }
 
-    /** Returns a number that changes while entries are applied, and while a snapshot is received, installed or taken. */
+    /** Returns a number that changes with each entry that is applied, and with each chunk of a snapshot that arrives. */
     long progress() {
-        return getLastAppliedTermIndex().getIndex() + chunks.get() + work.reading();
+        return getLastAppliedTermIndex().getIndex() + chunks.get();
+    }
+
+    long effort() {
+        return work.reading();
     }
 
     /** Lets one set of services read the replica, until {@link #endReading}; false if a snapshot is being installed. */
