@@ -97,6 +97,7 @@ final class ClusterNode {
             parts.keep(roles);
         }
         roles.checkSettings();
+        instruments.metrics().setStalled(() -> routing.stall().isPresent());
         parts.keep(instruments.metrics().add(new ClusterMetrics(view::self))::run);
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-route", ROLE_POLL, roles::route)));
         parts.keep(supervisor.start(new RoleController(roles)));

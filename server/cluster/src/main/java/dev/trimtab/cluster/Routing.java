@@ -44,7 +44,7 @@ public final class Routing {
         return isReady && stall == null;
     }
 
-    Optional<Stall> stall() {
+    public Optional<Stall> stall() {
         return Optional.ofNullable(stall);
     }
 

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.net.Relay;
 import dev.trimtab.fixtures.net.Ports;
+import dev.trimtab.fixtures.net.Relay;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -43,8 +43,9 @@ final class RegisterClients implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
 
-    /** Writes resume within this time: 15 s with the default election timeout. */
-    private static final Duration PROMISE = FaultyCluster.ELECTION_TIMEOUT.multipliedBy(20);
+    /** Writes resume within this time, which is 15 s with the default election timeout. The usual run must pass on the slowest machine. */
+    private static final Duration PROMISE =
+            Scale.isThorough() ? FaultyCluster.ELECTION_TIMEOUT.multipliedBy(20) : FaultyCluster.SETTLED;
 
     /** Also the clients of a later load write values of their own. */
     private static final AtomicLong values = new AtomicLong();

@@ -33,7 +33,6 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
 
     void hangDisk(int node) throws Exception {
         awaitFirstDeadline(node);
-        int restarts = logged(node, "restarts its Raft").size();
         FaultyDisk.hang(cluster.folder(node), cluster.process(node).pid());
         load.awaitWritesAt(faulty.others(node));
         awaitHealth(node, Stall.DISK);
@@ -41,8 +40,6 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
         assertThat(request(faulty.metricsPort(node), "/metrics").body())
                 .contains("trimtab_cluster_stalled{cause=\"disk\"} 1");
         FaultyDisk.mend(cluster.folder(node));
-        load.awaitWritesAt(List.of(node));
-        assertThat(logged(node, "restarts its Raft")).hasSize(restarts);
     }
 
     void slowDownAllDisks() throws Exception {

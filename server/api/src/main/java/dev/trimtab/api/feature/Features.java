@@ -54,7 +54,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
                             Optional.empty(),
                             gather(Feature::commitObservers)));
             all.forEach(feature ->
-                    parts.keep(platform.base().instruments().metrics().add(feature::metrics)::run));
+                    parts.keep(platform.base().instruments().metrics().addOfServices(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
             throw e;

@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ public final class Metrics {
             .withoutExemplars()
             .register(registry);
 
+    private volatile BooleanSupplier isStalled = () -> false;
+
     public Metrics() {
         Stream.of("gnmi", "rest").forEach(subscriptions::initLabelValues);
         Stream.of(ApplyObserver.Outcome.values()).map(Samples::word).forEach(applies::initLabelValues);
@@ -82,6 +85,24 @@ public final class Metrics {
         };
         registry.register(collector);
         return () -> registry.unregister(collector);
+    }
+
+    /** The same for values that the leader's services know. A stalled node omits them, because reading them may wait for its disk. */
+    public Runnable addOfServices(Consumer<Samples> source) {
+        return add(samples -> {
+            if (!isStalled()) {
+                source.accept(samples);
+            }
+        });
+    }
+
+    /** Sets how a node of a cluster finds out that it is stalled. */
+    public void setStalled(BooleanSupplier condition) {
+        isStalled = condition;
+    }
+
+    boolean isStalled() {
+        return isStalled.getAsBoolean();
     }
 
     /** No label may hold anything that a client has chosen. */

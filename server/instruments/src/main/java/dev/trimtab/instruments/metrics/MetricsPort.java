@@ -4,6 +4,8 @@ import io.javalin.Javalin;
 
 /** Serves {@code /metrics} on a port of its own, without TLS and to everybody. It answers also while the services do not run. */
 public final class MetricsPort implements AutoCloseable {
+    private final Object turn = new Object();
+    private final Object turnInStall = new Object();
     private final Javalin javalin;
 
     /**
@@ -20,7 +22,8 @@ public final class MetricsPort implements AutoCloseable {
             config.jetty.port = port;
             config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
             config.routes.get("/metrics", ctx -> {
-                synchronized (this) { // nobody is known here, so all together get one processor
+                // Nobody is known here, so all together get one processor. A scrape from before a stall may never end.
+                synchronized (metrics.isStalled() ? turnInStall : turn) {
                     ctx.contentType(Metrics.CONTENT_TYPE).result(metrics.scrape());
                 }
             });
