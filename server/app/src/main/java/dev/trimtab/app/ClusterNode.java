@@ -5,6 +5,7 @@ import dev.trimtab.access.identity.Identities;
 import dev.trimtab.api.gnmi.GnmiFront;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestFront;
+import dev.trimtab.api.rest.RestServer;
 import dev.trimtab.app.doctor.SupportBundle;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.AuditNodes;
@@ -107,7 +108,10 @@ final class ClusterNode {
         commands.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         auditCopier.controllers().forEach(controller -> parts.keep(supervisor.start(controller)));
         // Otherwise the first request after an election would pay for it.
-        Thread.ofPlatform().daemon().name("trimtab-warm-up").start(Identities::warmUp);
+        Thread.ofPlatform().daemon().name("trimtab-warm-up").start(() -> {
+            Identities.warmUp();
+            RestServer.warmUp();
+        });
         if (view.self().role() == Role.WAITING) {
             say.accept("node " + cluster.address() + " is in no cluster yet: it waits for 'trimtab cluster init' or "
                     + (cluster.join().isEmpty() ? "'trimtab cluster join'" : "for a cluster at cluster-join"));

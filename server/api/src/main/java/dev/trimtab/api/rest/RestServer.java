@@ -80,6 +80,19 @@ public final class RestServer implements AutoCloseable {
         return server;
     }
 
+    /** Starts and stops an empty server, so that a new leader does not run Javalin's and Jetty's start for the first time. */
+    public static void warmUp() {
+        Javalin.create(config -> {
+                    config.startup.showJavalinBanner = false;
+                    config.startup.showOldJavalinVersionWarning = false;
+                    config.concurrency.useVirtualThreads = true;
+                    config.jetty.addConnector((server, _) -> new LocalConnector(server));
+                    Problems.register(config.routes);
+                })
+                .start()
+                .stop();
+    }
+
     org.eclipse.jetty.server.Handler handler() {
         return javalin.jettyServer().server().getHandler();
     }
