@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipFile;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
@@ -65,26 +65,22 @@ class ClusterStallsTest {
                 List.of(cluster.describe(1).name(), cluster.describe(2).name());
         Set<Long> terms = new HashSet<>();
         var isDue = new AtomicBoolean();
+        var stuck = new AtomicInteger();
         CodeInjectionForTesting.put(AFTER_APPEND, (member, _, _) -> {
             if (names.contains(member.toString()) && isDue.getAndSet(false)) {
+                stuck.set(names.indexOf(member.toString()) + 1);
                 throw new IllegalStateException("an append fails");
             }
             return true;
         });
-        try {
-            return await().atMost(PATIENCE)
-                    .until(
-                            () -> {
-                                if (terms.add(cluster.describe(1).term())) {
-                                    isDue.set(true);
-                                }
-                                return Stream.of(1, 2)
-                                        .filter(node ->
-                                                cluster.describe(node).problem().contains("restarted its Raft"))
-                                        .findFirst();
-                            },
-                            Optional::isPresent)
-                    .orElseThrow();
+        try (var log = new LogLines("dev.trimtab.cluster.Watchdog")) {
+            await().atMost(PATIENCE).until(() -> {
+                if (terms.add(cluster.describe(1).term())) {
+                    isDue.set(true);
+                }
+                return !log.with("restarts its Raft", "behind").isEmpty();
+            });
+            return stuck.get();
         } finally {
             CodeInjectionForTesting.remove(AFTER_APPEND);
         }

@@ -320,7 +320,7 @@ public final class RaftMember implements AutoCloseable {
                 .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
-        Long term = term();
+        long term = term();
         unanswered.add(term); // before the call, which may wait for a lock of Ratis
         try {
             return server.submitClientRequestAsync(request).whenComplete((_, _) -> unanswered.remove(term));

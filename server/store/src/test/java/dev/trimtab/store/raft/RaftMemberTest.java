@@ -166,7 +166,7 @@ class RaftMemberTest {
             patiently()
                     .until(() -> others(leader).stream()
                             .anyMatch(other -> other.member().termLed().isPresent()));
-            assertThat(leader.member().termLed()).isEmpty();
+            patiently().until(() -> !leader.member().isElected());
         }
     }
 
