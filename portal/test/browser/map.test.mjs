@@ -26,7 +26,9 @@ const MAP = {
     { a: end('leaf-2', 3), b: { device: '?1', port: 'lan' }, verdict: 'as-planned' },
   ],
   plans: [{ name: 'berlin' }],
-  checks: [{ plan: 'berlin', kind: 'cable', verdict: 'misplaced', text: SWAP, planned: false, ends: [end('spine-1', 1), end('spine-1', 2)] }],
+  checks: [
+    { plan: 'berlin', kind: 'cable', verdict: 'misplaced', text: SWAP, planned: false, ends: [end('spine-1', 1), end('spine-1', 2)] },
+  ],
 };
 let portal;
 

@@ -31,7 +31,10 @@ export class SiteMapView {
   protected readonly words = { count, siteName, subtitle, troubles, wordOf };
   protected readonly drawnMax = CABLES_DRAWN_MAX;
   protected readonly rowsMax = ROWS_MAX;
-  protected readonly reading = resource({ params: () => ({ site: this.site() }), loader: ({ params, abortSignal }) => this.api.map(params.site, abortSignal) });
+  protected readonly reading = resource({
+    params: () => ({ site: this.site() }),
+    loader: ({ params, abortSignal }) => this.api.map(params.site, abortSignal),
+  });
   private readonly newest = latest(this.reading, this.site);
   /** An answer without news is not laid out again. */
   protected readonly map = computed(() => this.newest(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
@@ -65,7 +68,9 @@ export class SiteMapView {
   /** A search keeps the devices that match, with their cables and the devices at the ends of those. */
   private readonly found = computed(() => {
     const text = this.text().trim().toLowerCase();
-    const matching = [...this.byId().values()].filter(({ name, serials }) => [name, ...serials].some(one => one.toLowerCase().includes(text)));
+    const matching = [...this.byId().values()].filter(({ name, serials }) =>
+      [name, ...serials].some(one => one.toLowerCase().includes(text)),
+    );
     return new Set(matching.map(({ id }) => id));
   });
   protected readonly cables = computed(() =>

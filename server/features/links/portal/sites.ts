@@ -46,7 +46,9 @@ const SHOWN_MAX = 120;
         </div>
         @if (!sites.length) {
           <div class="card">
-            <tt-empty title="No devices with LLDP yet">A target is on the map if its model has LLDP, or a hint says where that is.</tt-empty>
+            <tt-empty title="No devices with LLDP yet"
+              >A target is on the map if its model has LLDP, or a hint says where that is.</tt-empty
+            >
           </div>
         } @else if (!matching().length) {
           <p class="soft">No site has this in its name.</p>
@@ -57,11 +59,25 @@ const SHOWN_MAX = 120;
     }
   `,
   styles: `
-    tt-problem, .input, .catalogue + p { margin-top: 16px; }
-    .input { max-width: 320px; }
-    a.card { color: inherit; text-decoration: none; overflow-wrap: anywhere; }
-    a.card:hover { border-color: var(--accent); }
-    b { font-size: 16px; }
+    tt-problem,
+    .input,
+    .catalogue + p {
+      margin-top: 16px;
+    }
+    .input {
+      max-width: 320px;
+    }
+    a.card {
+      color: inherit;
+      text-decoration: none;
+      overflow-wrap: anywhere;
+    }
+    a.card:hover {
+      border-color: var(--accent);
+    }
+    b {
+      font-size: 16px;
+    }
   `,
 })
 export class SitesPage {

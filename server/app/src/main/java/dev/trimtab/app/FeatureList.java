@@ -92,7 +92,12 @@ public final class FeatureList {
                 p -> new RolloutsFeature(p.kernel(), p.base().backends(), p.workflows(), p.ownership(), p.features()),
                 p -> new CiFeature(p.workflows(), access),
                 p -> new MachinesFeature(p.kernel()),
-                p -> new LinksFeature(p.kernel(), p.features(), p.changeRequests(), p.base().logins(), p.base().proxies()),
+                p -> new LinksFeature(
+                        p.kernel(),
+                        p.features(),
+                        p.changeRequests(),
+                        p.base().logins(),
+                        p.base().proxies()),
                 p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.base().backends(), p.backendService()),
                 p -> new SimsFeature(
                         p.kernel(),

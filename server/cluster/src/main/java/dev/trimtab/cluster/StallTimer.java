@@ -66,7 +66,8 @@ final class StallTimer {
 
     /** Whether it is time for a remedy. */
     boolean isOverdue() {
-        return waited >= deadline(cause == Stall.RAFT_STOPPED ? 1 : DEADLINE_UNITS); // a stopped Raft will make no progress
+        return waited
+                >= deadline(cause == Stall.RAFT_STOPPED ? 1 : DEADLINE_UNITS); // a stopped Raft will make no progress
     }
 
     /** Notes a remedy, which doubles the deadline until all has been well for that long. */

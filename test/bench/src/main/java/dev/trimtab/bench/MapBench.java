@@ -39,7 +39,8 @@ final class MapBench {
                 , "connection": {"address": "127.0.0.1", "port": %d, "tls": false}""".formatted(network.port()));
             rest.send("POST", "/api/v1/transactions", """
                 {"operations": [{"operation": "update", "selector": "site=s0", "path": "/hostname", "value": "switch"}]}""");
-            FleetBench.await(() -> !rest.send("GET", "/api/v1/links?site=s0", "").contains("\"gap\""));
+            FleetBench.await(
+                    () -> !rest.send("GET", "/api/v1/links?site=s0", "").contains("\"gap\""));
             double few = millis(rest);
             IntStream.range(1, ALL / SITE).forEach(site -> addSite(rest, site, ""));
             double many = millis(rest);

@@ -30,7 +30,8 @@ public final class SerialNumbers {
                     && node.descendant(serial).isPresent();
         }
 
-        Stream<String> serials(LoadedModel model, SchemaNode node, @Nullable NormalizedNode root, Predicate<Path> isVisible) {
+        Stream<String> serials(
+                LoadedModel model, SchemaNode node, @Nullable NormalizedNode root, Predicate<Path> isVisible) {
             return PathResolver.expand(model, node.path().child("component"), root).stream()
                     .filter(component -> values(model, component, kind, root, isVisible)
                             .anyMatch(value -> value instanceof QName identity
@@ -40,7 +41,12 @@ public final class SerialNumbers {
                     .filter(number -> !number.isEmpty());
         }
 
-        private static Stream<Object> values(LoadedModel model, Match component, Path leaf, @Nullable NormalizedNode root, Predicate<Path> isVisible) {
+        private static Stream<Object> values(
+                LoadedModel model,
+                Match component,
+                Path leaf,
+                @Nullable NormalizedNode root,
+                Predicate<Path> isVisible) {
             Path path = component.instance().path();
             for (var element : leaf.elements().subList(1, leaf.elements().size())) {
                 path = path.child(element);

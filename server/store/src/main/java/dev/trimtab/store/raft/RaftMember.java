@@ -354,10 +354,10 @@ public final class RaftMember implements AutoCloseable {
     /** Ratis does not cancel the timer of an earlier request, which then fails whichever request is waiting. A slow snapshot meets several. */
     private CompletableFuture<Void> compactUntil(long deadline) {
         return requestSnapshot()
-                .exceptionallyCompose(failure ->
-                        Throwables.getRootCause(failure) instanceof TimeoutIOException && System.nanoTime() - deadline < 0
-                                ? compactUntil(deadline)
-                                : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure -> Throwables.getRootCause(failure) instanceof TimeoutIOException
+                                && System.nanoTime() - deadline < 0
+                        ? compactUntil(deadline)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Void> requestSnapshot() {

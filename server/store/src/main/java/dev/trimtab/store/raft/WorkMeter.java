@@ -23,6 +23,8 @@ public final class WorkMeter {
     /** Returns a number that changes while the step computes. It is 0 between steps. */
     public long reading() {
         Thread working = worker;
-        return working == null ? 0 : ManagementFactory.getThreadMXBean().getThreadCpuTime(working.threadId()) / QUANTUM_NANOS;
+        return working == null
+                ? 0
+                : ManagementFactory.getThreadMXBean().getThreadCpuTime(working.threadId()) / QUANTUM_NANOS;
     }
 }

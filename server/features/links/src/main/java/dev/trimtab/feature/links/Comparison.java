@@ -53,9 +53,11 @@ final class Comparison {
     /** A device is a unit by its target's name, or else by the name that it announces. Neither may be ambiguous. */
     private void pair() {
         ListMultimap<String, Plan.Unit> units = ArrayListMultimap.create();
-        plan.units().forEach(unit -> Stream.of(unit.name(), unit.otherName()).forEach(name -> units.put(Names.host(name), unit)));
-        for (Function<Device, String> naming :
-                List.<Function<Device, String>>of(device -> device.target().value(), device -> device.identity().name())) {
+        plan.units()
+                .forEach(unit ->
+                        Stream.of(unit.name(), unit.otherName()).forEach(name -> units.put(Names.host(name), unit)));
+        for (Function<Device, String> naming : List.<Function<Device, String>>of(
+                device -> device.target().value(), device -> device.identity().name())) {
             ListMultimap<Plan.Unit, Device> claims = ArrayListMultimap.create();
             for (Device device : devices) {
                 String name = naming.apply(device);
@@ -63,10 +65,12 @@ final class Comparison {
                         .filter(unit -> !paired.containsKey(unit) && !inPlan.contains(device.target()))
                         .ifPresent(unit -> claims.put(unit, device));
             }
-            claims.keySet().stream().filter(unit -> claims.get(unit).size() == 1).forEach(unit -> {
-                paired.put(unit, claims.get(unit).getFirst());
-                inPlan.add(claims.get(unit).getFirst().target());
-            });
+            claims.keySet().stream()
+                    .filter(unit -> claims.get(unit).size() == 1)
+                    .forEach(unit -> {
+                        paired.put(unit, claims.get(unit).getFirst());
+                        inPlan.add(claims.get(unit).getFirst().target());
+                    });
         }
     }
 
@@ -78,12 +82,17 @@ final class Comparison {
         Device device = paired.get(end.unit());
         return device == null
                 ? new Place(end.unit().name(), null, end.port())
-                : new Place(device.target().value(), device, Names.port(end.port(), device.ports().keySet()).orElse(end.port()));
+                : new Place(
+                        device.target().value(),
+                        device,
+                        Names.port(end.port(), device.ports().keySet()).orElse(end.port()));
     }
 
     private boolean isDevice(Link.End seen, Plan.Unit unit) {
         Device device = paired.get(unit);
-        return device != null ? seen.id().equals(device.target().value()) : names(seen).anyMatch(unit::isCalled);
+        return device != null
+                ? seen.id().equals(device.target().value())
+                : names(seen).anyMatch(unit::isCalled);
     }
 
     private boolean is(Link.End seen, Plan.End end) {
@@ -103,8 +112,12 @@ final class Comparison {
         Device device = paired.get(end.unit());
         Stream<String> keys = device != null
                 ? Stream.of("=" + device.target())
-                : Stream.of(end.unit().name(), end.unit().otherName()).map(name -> "?" + Names.host(name)).distinct();
-        return keys.flatMap(key -> from.get(key).stream()).filter(link -> is(link.a(), end)).toList();
+                : Stream.of(end.unit().name(), end.unit().otherName())
+                        .map(name -> "?" + Names.host(name))
+                        .distinct();
+        return keys.flatMap(key -> from.get(key).stream())
+                .filter(link -> is(link.a(), end))
+                .toList();
     }
 
     private List<Outcome> cables() {
@@ -130,9 +143,14 @@ final class Comparison {
             }
         }
         List<Outcome> all = new ArrayList<>(outcomes.values());
-        Set<Set<List<String>>> explained =
-                all.stream().flatMap(outcome -> outcome.links().stream()).map(Link::key).collect(Collectors.toSet());
-        links.stream().filter(link -> !explained.contains(link.key())).map(this::unplanned).forEach(all::add);
+        Set<Set<List<String>>> explained = all.stream()
+                .flatMap(outcome -> outcome.links().stream())
+                .map(Link::key)
+                .collect(Collectors.toSet());
+        links.stream()
+                .filter(link -> !explained.contains(link.key()))
+                .map(this::unplanned)
+                .forEach(all::add);
         return all;
     }
 
@@ -154,7 +172,9 @@ final class Comparison {
                 .findFirst();
         if (elsewhere.isPresent()) {
             Link link = elsewhere.get();
-            return as.apply(Verdict.MISPLACED).apply(should + ", but " + link.a().text() + " leads to " + link.b().text() + ".");
+            return as.apply(Verdict.MISPLACED)
+                    .apply(should + ", but " + link.a().text() + " leads to "
+                            + link.b().text() + ".");
         }
         Optional<String> doubt = seen.isEmpty()
                 ? deafness(a).or(() -> deafness(b))
@@ -169,7 +189,9 @@ final class Comparison {
             return seen.device() != null || !seen.identity().name().isEmpty();
         }
         Device.Neighbour heard = seen.heard();
-        return seen.isPortKnown() || heard == null || !(Names.isMac(heard.portId()) || heard.portId().matches("\\d*"));
+        return seen.isPortKnown()
+                || heard == null
+                || !(Names.isMac(heard.portId()) || heard.portId().matches("\\d*"));
     }
 
     /** Says why a port would not report its neighbour; empty if it would. */
@@ -180,9 +202,10 @@ final class Comparison {
         }
         return device.port(place.port()).listens()
                 ? Optional.empty()
-                : Optional.of(device.gap().isEmpty()
-                        ? place + " is not known to run LLDP"
-                        : "the neighbours of " + place.name() + " are not known: " + device.gap());
+                : Optional.of(
+                        device.gap().isEmpty()
+                                ? place + " is not known to run LLDP"
+                                : "the neighbours of " + place.name() + " are not known: " + device.gap());
     }
 
     /** Finds that each of two cables has the other's {@code b}. */
@@ -215,7 +238,9 @@ final class Comparison {
                 Verdict.UNPLANNED,
                 link.a().text() + " leads to " + link.b().text() + ", and the plan has no such cable.",
                 isPlanned,
-                link.ends().map(end -> new Place(end.name(), end.device(), end.port())).toList(),
+                link.ends()
+                        .map(end -> new Place(end.name(), end.device(), end.port()))
+                        .toList(),
                 List.of(link));
     }
 
@@ -226,13 +251,23 @@ final class Comparison {
                         .flatMap(unit -> Stream.ofNullable(paired.get(unit)).map(device -> serial(unit, device))),
                 devices.stream()
                         .filter(device -> !inPlan.contains(device.target()))
-                        .map(device -> device.gap().isEmpty() || !device.serials().isEmpty()
-                                ? serial(device, Verdict.UNPLANNED, "is not in the plan, or its name there is ambiguous", false)
-                                : serial(device, Verdict.UNKNOWN, "was not found in the plan, and " + device.gap(), false)));
+                        .map(device ->
+                                device.gap().isEmpty() || !device.serials().isEmpty()
+                                        ? serial(
+                                                device,
+                                                Verdict.UNPLANNED,
+                                                "is not in the plan, or its name there is ambiguous",
+                                                false)
+                                        : serial(
+                                                device,
+                                                Verdict.UNKNOWN,
+                                                "was not found in the plan, and " + device.gap(),
+                                                false)));
     }
 
     private Outcome serial(Plan.Unit unit, Device device) {
-        Predicate<Plan.Unit> fits = some -> device.serials().stream().anyMatch(some.serial().strip()::equalsIgnoreCase);
+        Predicate<Plan.Unit> fits =
+                some -> device.serials().stream().anyMatch(some.serial().strip()::equalsIgnoreCase);
         if (fits.test(unit)) {
             return serial(device, Verdict.AS_PLANNED, "has the serial number " + unit.serial(), unit.isPlanned());
         }
@@ -244,7 +279,8 @@ final class Comparison {
         return plan.units().stream()
                 .filter(fits)
                 .findFirst()
-                .map(other -> serial(device, Verdict.MISPLACED, has + ", which is planned for " + other.name(), unit.isPlanned()))
+                .map(other -> serial(
+                        device, Verdict.MISPLACED, has + ", which is planned for " + other.name(), unit.isPlanned()))
                 .orElseGet(() -> serial(device, Verdict.MISSING, has, unit.isPlanned()));
     }
 

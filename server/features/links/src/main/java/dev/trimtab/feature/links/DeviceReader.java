@@ -59,7 +59,8 @@ final class DeviceReader {
     private final List<String> mistakes = new ArrayList<>();
 
     /** Has the readings for those who see a whole target. A view is immutable, and its reading goes with it. */
-    private final Cache<TargetView, Device> read = CacheBuilder.newBuilder().weakKeys().build();
+    private final Cache<TargetView, Device> read =
+            CacheBuilder.newBuilder().weakKeys().build();
 
     /** One list of neighbours, with its leaves by their names in the hint. */
     private record Layout(SchemaNode list, ListMultimap<String, SchemaNode> leaves) {
@@ -70,14 +71,17 @@ final class DeviceReader {
                 int shared = sharedDepth(leaf.path(), list.path());
                 for (Match match : target.find(leaf.path(), Content.ALL, false)) {
                     Path path = match.instance().path();
-                    String value = Finding.printable(match.node().body().toString(), TEXT_MAX).strip();
-                    if ((!leaf.isSecret() || target.visibility().reveals(path)) && (!name.equals("enabled") || OFF.contains(value))) {
+                    String value = Finding.printable(match.node().body().toString(), TEXT_MAX)
+                            .strip();
+                    if ((!leaf.isSecret() || target.visibility().reveals(path))
+                            && (!name.equals("enabled") || OFF.contains(value))) {
                         values.add(Map.entry(new Path(path.elements().subList(0, shared)), value));
                     }
                 }
             }
             return new Column(values.stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first, LinkedHashMap::new)));
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first, LinkedHashMap::new)));
         }
 
         private static int sharedDepth(Path one, Path other) {
@@ -127,7 +131,8 @@ final class DeviceReader {
                             .filter(node -> node.kind() == SchemaNode.Kind.LEAF)
                             .ifPresentOrElse(
                                     node -> leaves.put(member.getKey(), node),
-                                    () -> onMistake.accept("the hint for LLDP names " + path + ", which is no leaf of its model")));
+                                    () -> onMistake.accept(
+                                            "the hint for LLDP names " + path + ", which is no leaf of its model")));
         }
         model.root()
                 .descendant(Path.parse(list))
@@ -169,18 +174,22 @@ final class DeviceReader {
     }
 
     private boolean usesSecrets() {
-        return layouts.stream().flatMap(layout -> layout.leaves().values().stream()).anyMatch(SchemaNode::isSecret);
+        return layouts.stream()
+                .flatMap(layout -> layout.leaves().values().stream())
+                .anyMatch(SchemaNode::isSecret);
     }
 
     private Device read(VisibleTarget target) {
         Map<String, Device.Port> ports = new TreeMap<>();
         for (ListHealth.Entry entry : portHealth().of(target).entries()) {
             Optional<ListHealth.Health> health = entry.health();
-            boolean isDown = health.filter(one -> one.tone() == ListHealth.Tone.BAD).isPresent();
+            boolean isDown =
+                    health.filter(one -> one.tone() == ListHealth.Tone.BAD).isPresent();
             String state = health.map(ListHealth.Health::title).orElse("");
             Path.parse(entry.row().path()).elements().getLast().keys().values().stream()
                     .findFirst()
-                    .ifPresent(name -> ports.put(name, new Device.Port(entry.row().path(), state, isDown, false)));
+                    .ifPresent(
+                            name -> ports.put(name, new Device.Port(entry.row().path(), state, isDown, false)));
         }
         List<Device.Neighbour> neighbours = new ArrayList<>();
         layouts.forEach(layout -> read(target, layout, ports, neighbours));
@@ -189,14 +198,17 @@ final class DeviceReader {
                 target.view().snapshot().target(),
                 identity(target),
                 serial.isEmpty()
-                        ? SerialNumbers.reported(target).stream().map(one -> Finding.printable(one, TEXT_MAX)).toList()
+                        ? SerialNumbers.reported(target).stream()
+                                .map(one -> Finding.printable(one, TEXT_MAX))
+                                .toList()
                         : List.of(serial),
                 ports,
                 neighbours.stream().limit(NEIGHBOURS_MAX).toList(),
                 gap(target, ports, neighbours.size()));
     }
 
-    private void read(VisibleTarget target, Layout layout, Map<String, Device.Port> ports, List<Device.Neighbour> neighbours) {
+    private void read(
+            VisibleTarget target, Layout layout, Map<String, Device.Port> ports, List<Device.Neighbour> neighbours) {
         Map<String, Column> columns = new HashMap<>();
         Function<String, Column> column = name -> columns.computeIfAbsent(name, _ -> layout.column(target, name));
         Column local = column.apply("local-port");
@@ -207,21 +219,28 @@ final class DeviceReader {
                 && (!entries.isEmpty() || reportsLldp(target, layout));
         local.values().forEach((entry, name) -> {
             Device.Port port = ports.getOrDefault(name, new Device.Port(entry.toString(), "", false, false));
-            boolean listens = runs && column.apply("enabled").at(entry).isEmpty() && target.visibility().seesAllOf(entry);
+            boolean listens = runs
+                    && column.apply("enabled").at(entry).isEmpty()
+                    && target.visibility().seesAllOf(entry);
             ports.put(name, new Device.Port(port.path(), port.state(), port.isDown(), listens));
         });
         // Many devices list only the ports that are up.
         Path top = Path.of(layout.list().path().elements().getFirst());
-        if (runs && column.apply("enabled").at(top).isEmpty() && target.visibility().seesAllOf(top)) {
+        if (runs
+                && column.apply("enabled").at(top).isEmpty()
+                && target.visibility().seesAllOf(top)) {
             Set<String> listed = Set.copyOf(local.values().values());
-            ports.replaceAll((name, port) ->
-                    port.isDown() && !listed.contains(name) ? new Device.Port(port.path(), port.state(), true, true) : port);
+            ports.replaceAll((name, port) -> port.isDown() && !listed.contains(name)
+                    ? new Device.Port(port.path(), port.state(), true, true)
+                    : port);
         }
         for (Match match : entries) {
-            Function<String, String> value = name -> column.apply(name).at(match.instance().path());
+            Function<String, String> value =
+                    name -> column.apply(name).at(match.instance().path());
             String port = value.apply("local-port");
             // A neighbour outlives its cable until its time runs out.
-            if (!port.isEmpty() && !ports.getOrDefault(port, Device.Port.UNKNOWN).isDown()) {
+            if (!port.isEmpty()
+                    && !ports.getOrDefault(port, Device.Port.UNKNOWN).isDown()) {
                 neighbours.add(new Device.Neighbour(
                         port,
                         new Device.Identity(value.apply("system-name"), Names.chassis(value.apply("chassis-id"))),
@@ -235,12 +254,15 @@ final class DeviceReader {
     private static boolean reportsLldp(VisibleTarget target, Layout layout) {
         return Stream.of("own-name", "own-chassis-id", "local-port")
                 .flatMap(name -> layout.leaves().get(name).stream())
-                .anyMatch(leaf -> !target.find(leaf.path(), Content.STATE, false).isEmpty());
+                .anyMatch(
+                        leaf -> !target.find(leaf.path(), Content.STATE, false).isEmpty());
     }
 
     private static Path allEntries(SchemaNode list) {
         Map<String, String> keys = list.keys().stream().collect(Collectors.toMap(key -> key, _ -> PathElement.ANY));
-        return list.path().parent().child(new PathElement(list.path().elements().getLast().name(), keys));
+        return list.path()
+                .parent()
+                .child(new PathElement(list.path().elements().getLast().name(), keys));
     }
 
     private String gap(VisibleTarget target, Map<String, Device.Port> ports, int neighbours) {

@@ -64,7 +64,9 @@ final class Directory {
         update();
         return selected.computeIfAbsent(selector, _ -> {
             Selector parsed = Selector.parse(selector);
-            return labels.keySet().stream().filter(target -> parsed.matches(labels(target))).toList();
+            return labels.keySet().stream()
+                    .filter(target -> parsed.matches(labels(target)))
+                    .toList();
         });
     }
 
@@ -94,7 +96,8 @@ final class Directory {
         if (now.isAfter(identified.plus(IDENTITIES_KEPT)) || now.isBefore(identified)) {
             TargetChanges changes = kernel.targets().changes();
             long last = changes.last();
-            changes.after(lastChange, Set.of(TargetChanges.Aspect.STATE, TargetChanges.Aspect.CONFIGURATION)).forEach(this::index);
+            changes.after(lastChange, Set.of(TargetChanges.Aspect.STATE, TargetChanges.Aspect.CONFIGURATION))
+                    .forEach(this::index);
             lastChange = last;
             identified = now;
         }
@@ -103,14 +106,17 @@ final class Directory {
 
     private void index(TargetId target) {
         Objects.requireNonNullElse(keys.remove(target), Set.<String>of()).forEach(key -> byKey.remove(key, target));
-        kernel.targets().findLoaded(target).filter(_ -> labels.containsKey(target)).ifPresent(view -> {
-            Device.Identity own = reader(view.model()).identity(new VisibleTarget(view, Visibility.ALL));
-            Set<String> all = Stream.of(Names.host(target.value()), Names.host(own.name()), own.chassis())
-                    .filter(key -> !key.isEmpty())
-                    .collect(Collectors.toSet());
-            keys.put(target, all);
-            all.forEach(key -> byKey.put(key, target));
-        });
+        kernel.targets()
+                .findLoaded(target)
+                .filter(_ -> labels.containsKey(target))
+                .ifPresent(view -> {
+                    Device.Identity own = reader(view.model()).identity(new VisibleTarget(view, Visibility.ALL));
+                    Set<String> all = Stream.of(Names.host(target.value()), Names.host(own.name()), own.chassis())
+                            .filter(key -> !key.isEmpty())
+                            .collect(Collectors.toSet());
+                    keys.put(target, all);
+                    all.forEach(key -> byKey.put(key, target));
+                });
     }
 
     /** Labels and hints are in {@code system}, so only its commits change them. */

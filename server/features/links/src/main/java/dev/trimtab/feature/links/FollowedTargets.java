@@ -60,18 +60,24 @@ final class FollowedTargets {
     private FollowedTargets(LinkSettings.Filter filter, TargetView system) {
         this.filter = filter;
         var whole = new VisibleTarget(system, Visibility.ALL);
-        Function<String, JsonNode> section = name -> whole.find(Path.parse("/system/" + name), Content.CONFIG, false).stream()
-                .findFirst()
-                .map(match -> Json.read(whole.json(match, CONFIGURED)))
-                .orElseGet(Json::object);
+        Function<String, JsonNode> section =
+                name -> whole.find(Path.parse("/system/" + name), Content.CONFIG, false).stream()
+                        .findFirst()
+                        .map(match -> Json.read(whole.json(match, CONFIGURED)))
+                        .orElseGet(Json::object);
         for (JsonNode target : section.apply("targets").path("target")) {
             targets.put(target.path("name").asText(), target);
             if (label(target, OWNER).equals(filter.name())) {
-                byAddress.put(canonical(target.at("/connection/address").asText()), target.path("name").asText());
+                byAddress.put(
+                        canonical(target.at("/connection/address").asText()),
+                        target.path("name").asText());
             }
         }
-        List<JsonNode> rules = Stream.of("roles", "services", "approvals", "git").map(section).toList();
-        guarded = LABELS.stream().filter(label -> rules.stream().anyMatch(one -> uses(one, label))).collect(Collectors.toSet());
+        List<JsonNode> rules =
+                Stream.of("roles", "services", "approvals", "git").map(section).toList();
+        guarded = LABELS.stream()
+                .filter(label -> rules.stream().anyMatch(one -> uses(one, label)))
+                .collect(Collectors.toSet());
     }
 
     static List<Step> steps(LinkSettings.Filter filter, TargetView system, List<JsonNode> answer) {
@@ -79,7 +85,9 @@ final class FollowedTargets {
         Map<String, List<JsonNode>> devices = answer.stream()
                 .filter(filter::matches)
                 .collect(Collectors.groupingBy(
-                        device -> device.path("name").asText("#" + device.path("id")).toLowerCase(Locale.ROOT),
+                        device -> device.path("name")
+                                .asText("#" + device.path("id"))
+                                .toLowerCase(Locale.ROOT),
                         TreeMap::new,
                         Collectors.toList()));
         devices.forEach(plan::follow);
@@ -90,9 +98,12 @@ final class FollowedTargets {
     /** A template that has labels and this word may use it. A doubt costs only a request. */
     private static boolean uses(JsonNode rules, String label) {
         Predicate<String> hasWord = Pattern.compile("\\b" + label + "\\b").asPredicate();
-        return rules.findValues("label").stream().flatMap(JsonNode::valueStream).anyMatch(one -> one.asText().startsWith(label + "="))
+        return rules.findValues("label").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .anyMatch(one -> one.asText().startsWith(label + "="))
                 || rules.findValuesAsText("selector").stream().anyMatch(hasWord)
-                || rules.findValuesAsText("template").stream().anyMatch(text -> text.contains("labels") && hasWord.test(text));
+                || rules.findValuesAsText("template").stream()
+                        .anyMatch(text -> text.contains("labels") && hasWord.test(text));
     }
 
     private static String label(JsonNode target, String name) {
@@ -117,7 +128,8 @@ final class FollowedTargets {
         JsonNode device = devices.getFirst();
         JsonNode target = targets.get(name);
         String address = canonical(device.at("/primary_ip/address").asText().replaceFirst("/.*", ""));
-        Optional<String> refusal = devices.size() > 1 ? Optional.of("several devices have this name") : refusal(name, target, address);
+        Optional<String> refusal =
+                devices.size() > 1 ? Optional.of("several devices have this name") : refusal(name, target, address);
         if (refusal.isPresent()) {
             steps.add(new Step(Finding.printable(name, 100), Way.REFUSE, refusal.get(), List.of()));
         } else if (target == null) {
@@ -135,7 +147,9 @@ final class FollowedTargets {
             return Optional.of("a target of this name was not added by this filter, and is left alone");
         } else if (host == null) {
             return Optional.of("it has no primary IP address");
-        } else if (filter.networks().stream().map(IpPrefix::parse).noneMatch(network -> network != null && network.contains(host))) {
+        } else if (filter.networks().stream()
+                .map(IpPrefix::parse)
+                .noneMatch(network -> network != null && network.contains(host))) {
             return Optional.of("its address " + address + " is in none of the filter's networks");
         }
         return Optional.ofNullable(byAddress.putIfAbsent(address, name))
@@ -160,7 +174,10 @@ final class FollowedTargets {
         }
         var value = new Value.Json(target.toString().getBytes(StandardCharsets.UTF_8), true);
         steps.add(new Step(
-                name, Way.COMMIT, "add it at " + address + ", observed", List.of(new Operation.Create(TargetId.SYSTEM, entry(name), value))));
+                name,
+                Way.COMMIT,
+                "add it at " + address + ", observed",
+                List.of(new Operation.Create(TargetId.SYSTEM, entry(name), value))));
         update(name, target, device, address);
     }
 
@@ -179,7 +196,12 @@ final class FollowedTargets {
                                 value.isEmpty() ? "remove the label " + label : "set the label " + label + "=" + value,
                                 value.isEmpty()
                                         ? new Operation.Delete(TargetId.SYSTEM, path)
-                                        : Operation.Replace.ofJson(TargetId.SYSTEM, path, Json.object().put("value", value).toString()));
+                                        : Operation.Replace.ofJson(
+                                                TargetId.SYSTEM,
+                                                path,
+                                                Json.object()
+                                                        .put("value", value)
+                                                        .toString()));
             }
         }
         if (!address.equals(canonical(target.at("/connection/address").asText()))) {
@@ -187,7 +209,8 @@ final class FollowedTargets {
             changes.computeIfAbsent(Way.REQUEST, _ -> new LinkedHashMap<>())
                     .put("move it to " + address, Operation.Replace.ofJson(TargetId.SYSTEM, path, '"' + address + '"'));
         }
-        changes.forEach((way, all) -> steps.add(new Step(name, way, String.join(", ", all.keySet()), List.copyOf(all.values()))));
+        changes.forEach((way, all) ->
+                steps.add(new Step(name, way, String.join(", ", all.keySet()), List.copyOf(all.values()))));
     }
 
     /** NetBox hides what a token may not see, so an answer that has lost most devices is taken to be partial. */
@@ -198,9 +221,18 @@ final class FollowedTargets {
                 .toList();
         List<String> gone = own.stream().filter(name -> !present.contains(name)).toList();
         for (String name : gone) {
-            steps.add(gone.size() * 2 > own.size()
-                    ? new Step(name, Way.REFUSE, "it stays, since NetBox's answer lacks most of the filter's targets", List.of())
-                    : new Step(name, Way.REQUEST, "remove it", List.of(new Operation.Delete(TargetId.SYSTEM, entry(name)))));
+            steps.add(
+                    gone.size() * 2 > own.size()
+                            ? new Step(
+                                    name,
+                                    Way.REFUSE,
+                                    "it stays, since NetBox's answer lacks most of the filter's targets",
+                                    List.of())
+                            : new Step(
+                                    name,
+                                    Way.REQUEST,
+                                    "remove it",
+                                    List.of(new Operation.Delete(TargetId.SYSTEM, entry(name)))));
         }
     }
 }

@@ -45,8 +45,8 @@ import java.util.stream.Collectors;
 
 /** Polls NetBox for each filter, carries out the steps, and reports those that fail. Thread-safe. */
 final class Follower implements AlarmSource {
-    private static final AlarmType FAILING =
-            new AlarmType("netbox-filter-failing", "'trimtab links filters' has the cause. No target is removed meanwhile.");
+    private static final AlarmType FAILING = new AlarmType(
+            "netbox-filter-failing", "'trimtab links filters' has the cause. No target is removed meanwhile.");
     private static final int STEPS_AT_ONCE = 100;
     private static final int REQUESTS_MAX = 50;
 
@@ -60,7 +60,12 @@ final class Follower implements AlarmSource {
     /** Has each filter's requests by their comments, so that one that was rejected is not made again. */
     private final Map<String, Map<String, String>> requested = new HashMap<>();
 
-    Follower(Kernel kernel, SystemSection<LinkSettings> settings, NetBoxReader netbox, CredentialSource logins, ChangeRequests requests) {
+    Follower(
+            Kernel kernel,
+            SystemSection<LinkSettings> settings,
+            NetBoxReader netbox,
+            CredentialSource logins,
+            ChangeRequests requests) {
         this.kernel = kernel;
         this.settings = settings;
         this.netbox = netbox;
@@ -80,8 +85,13 @@ final class Follower implements AlarmSource {
     private void pollDue() {
         polls.keySet().retainAll(Set.copyOf(filters()));
         for (LinkSettings.Filter filter : filters()) {
-            Instant last = Optional.ofNullable(polls.get(filter)).map(NetBoxFilterDto::polled).orElse(Instant.EPOCH);
-            if (Duration.between(last, kernel.clock().instant()).abs().compareTo(filter.netbox().interval()) >= 0) {
+            Instant last = Optional.ofNullable(polls.get(filter))
+                    .map(NetBoxFilterDto::polled)
+                    .orElse(Instant.EPOCH);
+            if (Duration.between(last, kernel.clock().instant())
+                            .abs()
+                            .compareTo(filter.netbox().interval())
+                    >= 0) {
                 poll(filter);
             }
         }
@@ -97,26 +107,35 @@ final class Follower implements AlarmSource {
             if (!filters().contains(filter)) {
                 return;
             }
-            done = carryOut(filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices));
+            done = carryOut(
+                    filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices));
             problem = devices.stream().anyMatch(filter::matches) ? null : "NetBox shows no device for this filter";
         } catch (Plan.UnreadException | CredentialsException e) {
             problem = e.getMessage();
         }
-        polls.put(filter, new NetBoxFilterDto(filter.name(), filter.dryRun(), done).withPolled(kernel.clock().instant()).withProblem(problem));
+        polls.put(
+                filter,
+                new NetBoxFilterDto(filter.name(), filter.dryRun(), done)
+                        .withPolled(kernel.clock().instant())
+                        .withProblem(problem));
     }
 
     /** Without its own CA, a connection would trust every public one, and so show the password to whoever has the address. */
     private void requireTrust(LinkSettings.Filter filter) {
         Credentials credentials = logins.named(filter.credentials());
-        if (filter.isNetconf() ? !credentials.has("known_hosts") : credentials.tls().trusted().isEmpty()) {
-            throw credentials.problem("they need the file " + (filter.isNetconf() ? "known_hosts" : "ca.crt") + ", which says whom to trust");
+        if (filter.isNetconf()
+                ? !credentials.has("known_hosts")
+                : credentials.tls().trusted().isEmpty()) {
+            throw credentials.problem("they need the file " + (filter.isNetconf() ? "known_hosts" : "ca.crt")
+                    + ", which says whom to trust");
         }
     }
 
     private List<NetBoxStepDto> carryOut(LinkSettings.Filter filter, List<Step> steps) {
         Map<Way, List<Step>> byWay = steps.stream().collect(Collectors.groupingBy(Step::way));
         List<NetBoxStepDto> done = new ArrayList<>();
-        Lists.partition(byWay.getOrDefault(Way.COMMIT, List.of()), STEPS_AT_ONCE).forEach(some -> commit(filter, some, done));
+        Lists.partition(byWay.getOrDefault(Way.COMMIT, List.of()), STEPS_AT_ONCE)
+                .forEach(some -> commit(filter, some, done));
         request(filter, byWay.getOrDefault(Way.REQUEST, List.of()), done);
         byWay.getOrDefault(Way.REFUSE, List.of()).forEach(step -> done.add(result(step, "refused")));
         return done;
@@ -131,8 +150,10 @@ final class Follower implements AlarmSource {
     }
 
     private static Command command(LinkSettings.Filter filter, Source source, List<Step> steps, String comment) {
-        List<Operation> operations = steps.stream().flatMap(step -> step.operations().stream()).toList();
-        return new Command(Principal.ofServer(filter.author(), source), operations, comment, "", Map.of(), filter.dryRun());
+        List<Operation> operations =
+                steps.stream().flatMap(step -> step.operations().stream()).toList();
+        return new Command(
+                Principal.ofServer(filter.author(), source), operations, comment, "", Map.of(), filter.dryRun());
     }
 
     /** If some steps fail together, each is tried alone, so that one device blocks no other. */
@@ -154,22 +175,30 @@ final class Follower implements AlarmSource {
         Map<String, String> now = new HashMap<>();
         int open = 0;
         for (Step step : steps) {
-            String comment = Finding.printable("Follow NetBox for " + step.device() + ": " + step.text(), ChangeRequests.COMMENT_MAX);
-            Optional<String> id = Optional.ofNullable(before.get(comment)).filter(known -> requests.status(known).isPresent());
+            String comment = Finding.printable(
+                    "Follow NetBox for " + step.device() + ": " + step.text(), ChangeRequests.COMMENT_MAX);
+            Optional<String> id = Optional.ofNullable(before.get(comment))
+                    .filter(known -> requests.status(known).isPresent());
             try {
                 if (id.isEmpty() && !filter.dryRun() && open < REQUESTS_MAX) {
                     id = propose(command(filter, Source.PROPOSAL, List.of(step), comment));
                 }
                 id.ifPresent(made -> now.put(comment, made));
-                open += id.flatMap(requests::status).filter(status -> status.isOpen()).isPresent() ? 1 : 0;
-                done.add(result(step, id.isPresent() ? "requested" : "would-request").withRequest(id.orElse(null)));
+                open += id.flatMap(requests::status)
+                                .filter(status -> status.isOpen())
+                                .isPresent()
+                        ? 1
+                        : 0;
+                done.add(result(step, id.isPresent() ? "requested" : "would-request")
+                        .withRequest(id.orElse(null)));
             } catch (FailureException e) {
                 done.add(refused(step, e));
             }
         }
         if (!filter.dryRun()) {
             requested.put(filter.name(), now);
-            requests.withdrawAll(request -> request.author().equals(filter.author()) && !now.containsValue(request.id()));
+            requests.withdrawAll(
+                    request -> request.author().equals(filter.author()) && !now.containsValue(request.id()));
         }
     }
 
@@ -191,7 +220,8 @@ final class Follower implements AlarmSource {
         PolicyDecision reader = kernel.authorizer().decide(call.principal(), Action.READ, TargetId.SYSTEM);
         return new NetBoxFiltersDto(filters().stream()
                 .filter(filter -> reader.allows(filter.entry()) && reader.allows(LinkSettings.TARGETS))
-                .map(filter -> polls.getOrDefault(filter, new NetBoxFilterDto(filter.name(), filter.dryRun(), List.of())))
+                .map(filter ->
+                        polls.getOrDefault(filter, new NetBoxFilterDto(filter.name(), filter.dryRun(), List.of())))
                 .toList());
     }
 

@@ -20,17 +20,23 @@ record Link(End a, End b) {
     record End(@Nullable Device device, String port, boolean isPortKnown, Device.@Nullable Neighbour heard) {
         /** Tells its device from all others on a map. No target's name has a question mark. */
         String id() {
-            return device != null ? device.target().value() : "?" + identity().chassis() + "?" + identity().name();
+            return device != null
+                    ? device.target().value()
+                    : "?" + identity().chassis() + "?" + identity().name();
         }
 
         Device.Identity identity() {
-            return device != null ? device.identity() : Objects.requireNonNull(heard).identity();
+            return device != null
+                    ? device.identity()
+                    : Objects.requireNonNull(heard).identity();
         }
 
         String name() {
             return device != null
                     ? device.target().value()
-                    : identity().name().isEmpty() ? identity().chassis() : identity().name();
+                    : identity().name().isEmpty()
+                            ? identity().chassis()
+                            : identity().name();
         }
 
         String text() {

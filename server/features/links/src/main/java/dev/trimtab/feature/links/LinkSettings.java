@@ -19,7 +19,13 @@ record LinkSettings(List<Pairing> plans, List<Filter> filters) {
     record NetBox(String url, String credentials, Duration interval) {}
 
     /** A plan, which is in a target or in NetBox, and the targets that are compared with it. */
-    record Pairing(String name, String selector, String site, Duration delay, @Nullable TargetId target, @Nullable NetBox netbox) {
+    record Pairing(
+            String name,
+            String selector,
+            String site,
+            Duration delay,
+            @Nullable TargetId target,
+            @Nullable NetBox netbox) {
         Path entry() {
             return PATH.child(new PathElement("plan", Map.of("name", name)));
         }
@@ -60,17 +66,29 @@ record LinkSettings(List<Pairing> plans, List<Filter> filters) {
 
         /** Slugs have no character that a query would have to escape. */
         String query() {
-            return Map.of("site", sites, "role", roles, "platform", platforms, "tag", tags, "status", status).entrySet().stream()
+            return Map.of("site", sites, "role", roles, "platform", platforms, "tag", tags, "status", status)
+                    .entrySet()
+                    .stream()
                     .flatMap(one -> one.getValue().stream().map(value -> "&" + one.getKey() + "=" + value))
                     .collect(Collectors.joining());
         }
 
         /** NetBox ignores a filter that it does not know, and then answers with everything. */
         boolean matches(JsonNode device) {
-            return Map.of("/site/slug", sites, "/role/slug", roles, "/platform/slug", platforms, "/status/value", status)
+            return Map.of(
+                                    "/site/slug",
+                                    sites,
+                                    "/role/slug",
+                                    roles,
+                                    "/platform/slug",
+                                    platforms,
+                                    "/status/value",
+                                    status)
                             .entrySet()
                             .stream()
-                            .allMatch(one -> one.getValue().isEmpty() || one.getValue().contains(device.at(one.getKey()).asText()))
+                            .allMatch(one -> one.getValue().isEmpty()
+                                    || one.getValue()
+                                            .contains(device.at(one.getKey()).asText()))
                     && device.path("tags").findValuesAsText("slug").containsAll(tags);
         }
     }

@@ -33,7 +33,8 @@ record LinkSettingsCheck(SystemSection<LinkSettings> section, Authorizer authori
         LinkSettings before = section.in(write.system());
         LinkSettings after = section.in(write.systemAfter());
         List<Violation> violations = new ArrayList<>();
-        BiConsumer<Path, String> refuse = (entry, problem) -> violations.add(new Violation(entry, "links", null, problem, null));
+        BiConsumer<Path, String> refuse =
+                (entry, problem) -> violations.add(new Violation(entry, "links", null, problem, null));
         for (LinkSettings.Pairing plan : after.plans()) {
             if (!before.plans().contains(plan)) {
                 problem(plan, write).ifPresent(problem -> refuse.accept(plan.entry(), problem));
@@ -58,19 +59,31 @@ record LinkSettingsCheck(SystemSection<LinkSettings> section, Authorizer authori
             return lackOfRight(write);
         }
         // An undo or a repository must be able to bring the entry back after its target has gone.
-        boolean isByClient = write.source().is(Source.Trait.INTERACTIVE) && !write.source().is(Source.Trait.UNDO);
-        boolean isPlan = authorizer.decide(write.command().principal(), Action.READ, target).allows(ProvisionedPlan.path(plan.site()))
-                && write.model(target).filter(model -> model.id().name().equals("provisioning")).isPresent();
+        boolean isByClient =
+                write.source().is(Source.Trait.INTERACTIVE) && !write.source().is(Source.Trait.UNDO);
+        boolean isPlan = authorizer
+                        .decide(write.command().principal(), Action.READ, target)
+                        .allows(ProvisionedPlan.path(plan.site()))
+                && write.model(target)
+                        .filter(model -> model.id().name().equals("provisioning"))
+                        .isPresent();
         return isPlan || !isByClient
                 ? Optional.empty()
-                : Optional.of(target + " is no target of the model provisioning whose site " + plan.site() + " you may read");
+                : Optional.of(
+                        target + " is no target of the model provisioning whose site " + plan.site() + " you may read");
     }
 
     /** Whoever may add targets can send any credentials to any address already. */
     private Optional<String> lackOfRight(Write write) {
         return !write.source().is(Source.Trait.INTERACTIVE)
-                        || authorizer.effective(write.command().principal(), write.command().right(), TargetId.SYSTEM).allows(LinkSettings.TARGETS)
+                        || authorizer
+                                .effective(
+                                        write.command().principal(),
+                                        write.command().right(),
+                                        TargetId.SYSTEM)
+                                .allows(LinkSettings.TARGETS)
                 ? Optional.empty()
-                : Optional.of("an entry with a NetBox uses the server's credentials, so it needs the right to change " + LinkSettings.TARGETS);
+                : Optional.of("an entry with a NetBox uses the server's credentials, so it needs the right to change "
+                        + LinkSettings.TARGETS);
     }
 }

@@ -26,7 +26,8 @@ public final class LinksFeature implements Feature {
     private final PlanAlarms alarms;
     final Follower follower;
 
-    public LinksFeature(Kernel kernel, FeaturePorts features, ChangeRequests requests, CredentialSource logins, Proxies proxies) {
+    public LinksFeature(
+            Kernel kernel, FeaturePorts features, ChangeRequests requests, CredentialSource logins, Proxies proxies) {
         this.kernel = kernel;
         this.features = features;
         settings = SystemSection.of(kernel.targets(), "links", LinkSettings.class);

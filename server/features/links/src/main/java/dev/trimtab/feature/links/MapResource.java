@@ -52,7 +52,10 @@ final class MapResource {
         this.call = call;
         Set<TargetId> loading = Set.copyOf(reads.loading(call.principal()));
         network = new Network(
-                directory, target -> loading.contains(target) ? Optional.empty() : reads.find(call.principal(), Action.READ, target));
+                directory,
+                target -> loading.contains(target)
+                        ? Optional.empty()
+                        : reads.find(call.principal(), Action.READ, target));
         system = network.target(TargetId.SYSTEM);
         alarms = features.openAlarms(call.principal()).orElse(Map.of());
     }
@@ -62,8 +65,12 @@ final class MapResource {
         differences.forEach((pairing, all) -> {
             if (plans.all().contains(pairing) && plans.isVisible(pairing, network)) {
                 all.stream()
-                        .filter(targets -> targets.stream().allMatch(one -> network.target(one).filter(VisibleTarget::isWhole).isPresent()))
-                        .flatMap(targets -> targets.stream().map(directory::site).distinct())
+                        .filter(targets -> targets.stream()
+                                .allMatch(one -> network.target(one)
+                                        .filter(VisibleTarget::isWhole)
+                                        .isPresent()))
+                        .flatMap(
+                                targets -> targets.stream().map(directory::site).distinct())
                         .forEach(site -> findings.merge(site, 1, Integer::sum));
             }
         });
@@ -75,12 +82,16 @@ final class MapResource {
     }
 
     private LinkSiteDto site(String name, List<TargetId> targets, int findings) {
-        List<VisibleTarget> seen = targets.stream().flatMap(target -> network.target(target).stream()).toList();
+        List<VisibleTarget> seen = targets.stream()
+                .flatMap(target -> network.target(target).stream())
+                .toList();
         List<TargetId> names = each(seen, target -> target.view().snapshot().target());
         return new LinkSiteDto(
                 name,
                 seen.size(),
-                (int) seen.stream().filter(target -> target.view().reported().isEmpty()).count(),
+                (int) seen.stream()
+                        .filter(target -> target.view().reported().isEmpty())
+                        .count(),
                 seen.stream().mapToInt(this::portsDown).sum(),
                 (int) names.stream().filter(this::hasDrifted).count(),
                 names.stream().mapToInt(this::alarms).sum(),
@@ -88,7 +99,10 @@ final class MapResource {
     }
 
     private int portsDown(VisibleTarget target) {
-        return ports.computeIfAbsent(target.model(), model -> directory.reader(model).portHealth()).count(target).of(ListHealth.Tone.BAD);
+        return ports.computeIfAbsent(
+                        target.model(), model -> directory.reader(model).portHealth())
+                .count(target)
+                .of(ListHealth.Tone.BAD);
     }
 
     private int alarms(TargetId target) {
@@ -106,7 +120,8 @@ final class MapResource {
         String site = call.query().text("site", "");
         List<Device> devices = network.devices(directory.sites().getOrDefault(site, List.of()));
         if (devices.isEmpty()) {
-            throw new Failure.NotFound("you may read no device with LLDP " + (site.isEmpty() ? "without a site" : "at site " + site))
+            throw new Failure.NotFound("you may read no device with LLDP "
+                            + (site.isEmpty() ? "without a site" : "at site " + site))
                     .asException();
         }
         List<LinkPlanDto> read = new ArrayList<>();
@@ -114,16 +129,20 @@ final class MapResource {
         Map<Set<List<String>>, Outcome.Verdict> verdicts = new HashMap<>();
         for (LinkSettings.Pairing pairing : plans.all()) {
             Selector selector = Selector.parse(pairing.selector());
-            if (devices.stream().anyMatch(one -> selector.matches(directory.labels(one.target()))) && plans.isVisible(pairing, network)) {
+            if (devices.stream().anyMatch(one -> selector.matches(directory.labels(one.target())))
+                    && plans.isVisible(pairing, network)) {
                 Plans.Reading reading = plans.of(pairing);
                 Plan plan = reading.plan();
                 read.add(new LinkPlanDto(pairing.name()).withProblem(plan == null ? reading.problem() : null));
-                List<Outcome> outcomes =
-                        plan == null ? List.of() : Comparison.of(plan, network.devices(directory.matching(pairing.selector())), network);
+                List<Outcome> outcomes = plan == null
+                        ? List.of()
+                        : Comparison.of(plan, network.devices(directory.matching(pairing.selector())), network);
                 for (Outcome outcome : outcomes) {
-                    if (outcome.targets().anyMatch(target -> directory.site(target).equals(site))) {
+                    if (outcome.targets()
+                            .anyMatch(target -> directory.site(target).equals(site))) {
                         checks.add(check(pairing.name(), outcome));
-                        outcome.links().forEach(link -> verdicts.merge(link.key(), outcome.verdict(), MapResource::telling));
+                        outcome.links()
+                                .forEach(link -> verdicts.merge(link.key(), outcome.verdict(), MapResource::telling));
                     }
                 }
             }
@@ -132,8 +151,12 @@ final class MapResource {
         Map<String, LinkDeviceDto> shown = new LinkedHashMap<>();
         devices.forEach(device -> shown.put(device.target().value(), device(device)));
         links.forEach(link -> shown.computeIfAbsent(link.b().id(), _ -> neighbour(link.b())));
-        List<CabledLinkDto> cabled = each(links, link -> new CabledLinkDto(end(link.a()), end(link.b()))
-                .withVerdict(Optional.ofNullable(verdicts.get(link.key())).map(Outcome.Verdict::word).orElse(null)));
+        List<CabledLinkDto> cabled = each(
+                links,
+                link -> new CabledLinkDto(end(link.a()), end(link.b()))
+                        .withVerdict(Optional.ofNullable(verdicts.get(link.key()))
+                                .map(Outcome.Verdict::word)
+                                .orElse(null)));
         return new LinkMapDto(site, List.copyOf(shown.values()), cabled, read, checks);
     }
 
@@ -149,7 +172,9 @@ final class MapResource {
                 .withRole(directory.labels(target).get("role"))
                 .withGap(Strings.emptyToNull(device.gap()))
                 .withDrifted(hasDrifted(target))
-                .withPortsDown((int) device.ports().values().stream().filter(Device.Port::isDown).count())
+                .withPortsDown((int) device.ports().values().stream()
+                        .filter(Device.Port::isDown)
+                        .count())
                 .withAlarms(alarms(target));
     }
 
@@ -158,7 +183,8 @@ final class MapResource {
         return device != null
                 ? device(device)
                 : new LinkDeviceDto(end.id(), end.name(), false, List.of())
-                        .withAddress(Strings.emptyToNull(Objects.requireNonNull(end.heard()).address()));
+                        .withAddress(Strings.emptyToNull(
+                                Objects.requireNonNull(end.heard()).address()));
     }
 
     private static LinkCheckDto check(String plan, Outcome outcome) {
@@ -168,7 +194,12 @@ final class MapResource {
                 outcome.verdict().word(),
                 outcome.text(),
                 outcome.isPlanned(),
-                each(outcome.places(), place -> end(place.device() == null ? "?" + place.name() : place.name(), place.device(), place.port())));
+                each(
+                        outcome.places(),
+                        place -> end(
+                                place.device() == null ? "?" + place.name() : place.name(),
+                                place.device(),
+                                place.port())));
     }
 
     private static LinkEndDto end(Link.End end) {
@@ -177,6 +208,8 @@ final class MapResource {
 
     private static LinkEndDto end(String id, @Nullable Device device, String name) {
         Device.Port port = device == null ? Device.Port.UNKNOWN : device.port(name);
-        return new LinkEndDto(id, name).withPath(Strings.emptyToNull(port.path())).withState(Strings.emptyToNull(port.state()));
+        return new LinkEndDto(id, name)
+                .withPath(Strings.emptyToNull(port.path()))
+                .withState(Strings.emptyToNull(port.state()));
     }
 }

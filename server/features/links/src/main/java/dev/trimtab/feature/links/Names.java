@@ -26,7 +26,9 @@ final class Names {
     /** Whether two names are equal, but for a domain that one of them lacks. */
     static boolean isSameHost(String one, String other) {
         return !one.isEmpty()
-                && (one.equalsIgnoreCase(other) || host(one).equalsIgnoreCase(other) || one.equalsIgnoreCase(host(other)));
+                && (one.equalsIgnoreCase(other)
+                        || host(one).equalsIgnoreCase(other)
+                        || one.equalsIgnoreCase(host(other)));
     }
 
     static boolean isMac(String id) {
@@ -48,7 +50,8 @@ final class Names {
         return first.matches()
                 && second.matches()
                 && first.group(2).equals(second.group(2))
-                && (first.group(1).startsWith(second.group(1)) || second.group(1).startsWith(first.group(1)));
+                && (first.group(1).startsWith(second.group(1))
+                        || second.group(1).startsWith(first.group(1)));
     }
 
     /** Finds the only one of a device's ports that a text names. */

@@ -67,7 +67,8 @@ final class NetBoxReader implements AutoCloseable {
                         && port.path("connected_endpoints_type").asText().equals("dcim.interface")
                         && reached.add(port.path("id").asLong())) {
                     // A path is not reachable while one of its cables is not connected.
-                    boolean isPlanned = !port.path("connected_endpoints_reachable").asBoolean();
+                    boolean isPlanned =
+                            !port.path("connected_endpoints_reachable").asBoolean();
                     port.path("connected_endpoints")
                             .valueStream()
                             .filter(far -> !reached.contains(far.path("id").asLong()))
@@ -87,17 +88,22 @@ final class NetBoxReader implements AutoCloseable {
     }
 
     private static Plan.End end(JsonNode port, Map<Long, Plan.Unit> units) {
-        return new Plan.End(units.getOrDefault(port.at("/device/id").asLong(), unit(port.path("device"))), port.path("name").asText());
+        return new Plan.End(
+                units.getOrDefault(port.at("/device/id").asLong(), unit(port.path("device"))),
+                port.path("name").asText());
     }
 
     /** It pages by ID, so a deletion between two pages hides no other object. */
     private List<JsonNode> list(LinkSettings.NetBox server, String path, String query) throws Plan.UnreadException {
         List<JsonNode> objects = new ArrayList<>();
-        for (long start = 0; objects.size() <= OBJECTS_MAX; start = objects.getLast().path("id").asLong() + 1) {
+        for (long start = 0;
+                objects.size() <= OBJECTS_MAX;
+                start = objects.getLast().path("id").asLong() + 1) {
             JsonNode page = get(server, path, "?start=" + start + "&limit=1000" + query);
             JsonNode results = page.path("results");
             boolean hasMore = page.path("next").isTextual();
-            if (!results.isArray() || (results.isEmpty() ? hasMore : results.path(0).path("id").asLong(-1) < start)) {
+            if (!results.isArray()
+                    || (results.isEmpty() ? hasMore : results.path(0).path("id").asLong(-1) < start)) {
                 throw new Plan.UnreadException("the answer for " + path + " is not that of NetBox 4.7");
             }
             results.forEach(objects::add);
@@ -112,15 +118,18 @@ final class NetBoxReader implements AutoCloseable {
         try {
             Credentials credentials = logins.named(server.credentials());
             String token = credentials.require("token").token();
-            var request = HttpRequest.newBuilder(URI.create(server.url().replaceFirst("(/api)?/*$", "") + "/api/" + path + query))
+            var request = HttpRequest.newBuilder(
+                            URI.create(server.url().replaceFirst("(/api)?/*$", "") + "/api/" + path + query))
                     .header("Authorization", (token.startsWith("nbt_") ? "Bearer " : "Token ") + token)
                     .header("Accept", "application/json");
             HttpResponse<byte[]> answer = clients.send(request.build(), credentials.tls(), TIMEOUT, PAGE_BYTES_MAX);
             return switch (answer.statusCode()) {
                 case 200 -> JSON.readTree(answer.body());
-                case 400 -> throw new Plan.UnreadException("NetBox refuses the filter for " + path + "; check its slugs");
-                case 401, 403 -> throw new Plan.UnreadException(
-                        "NetBox does not accept the token of the credentials " + server.credentials() + " for " + path);
+                case 400 ->
+                    throw new Plan.UnreadException("NetBox refuses the filter for " + path + "; check its slugs");
+                case 401, 403 ->
+                    throw new Plan.UnreadException("NetBox does not accept the token of the credentials "
+                            + server.credentials() + " for " + path);
                 default -> throw new Plan.UnreadException("NetBox answers " + answer.statusCode() + " for " + path);
             };
         } catch (JsonProcessingException e) {
@@ -129,7 +138,10 @@ final class NetBoxReader implements AutoCloseable {
             throw new Plan.UnreadException(String.valueOf(e.getMessage()), e);
         } catch (IOException | TimeoutException e) {
             throw new Plan.UnreadException(
-                    "NetBox does not answer: " + Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName()), e);
+                    "NetBox does not answer: "
+                            + Objects.requireNonNullElse(
+                                    e.getMessage(), e.getClass().getSimpleName()),
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Plan.UnreadException("the server stops", e);

@@ -28,7 +28,9 @@ final class Network {
     }
 
     private Optional<Device> device(TargetId target) {
-        return devices.computeIfAbsent(target, _ -> target(target).map(one -> directory.reader(one.model()).of(one)));
+        return devices.computeIfAbsent(
+                target,
+                _ -> target(target).map(one -> directory.reader(one.model()).of(one)));
     }
 
     List<Device> devices(List<TargetId> targets) {
@@ -54,7 +56,8 @@ final class Network {
                 ? Optional.empty()
                 : Names.port(heard.portId(), far.ports().keySet())
                         .or(() -> portThatHears(far, near, heard.localPort()))
-                        .or(() -> Names.port(heard.portDescription(), far.ports().keySet()));
+                        .or(() ->
+                                Names.port(heard.portDescription(), far.ports().keySet()));
         boolean isNumber = Names.isMac(heard.portId()) || heard.portId().matches("\\d*");
         String announced = isNumber && !heard.portDescription().isEmpty() ? heard.portDescription() : heard.portId();
         return new Link.End(far, port.orElse(announced), port.isPresent(), heard);
@@ -62,12 +65,17 @@ final class Network {
 
     /** A port that announces only a MAC address or an index is known by what it hears itself. */
     private Optional<String> portThatHears(Device far, Device near, String nearPort) {
-        List<Device.Neighbour> back = far.neighbours().stream().filter(heard -> is(near, heard.identity())).toList();
+        List<Device.Neighbour> back = far.neighbours().stream()
+                .filter(heard -> is(near, heard.identity()))
+                .toList();
         Set<String> ports = near.ports().keySet();
         Function<Device.Neighbour, Optional<String>> named =
                 heard -> Names.port(heard.portId(), ports).or(() -> Names.port(heard.portDescription(), ports));
         boolean isOnlyCable = back.size() == 1
-                && near.neighbours().stream().filter(heard -> is(far, heard.identity())).count() == 1;
+                && near.neighbours().stream()
+                                .filter(heard -> is(far, heard.identity()))
+                                .count()
+                        == 1;
         return Names.only(back.stream()
                 .filter(heard -> named.apply(heard).map(nearPort::equals).orElse(isOnlyCable))
                 .map(Device.Neighbour::localPort));
@@ -77,29 +85,38 @@ final class Network {
     private Optional<Device> identify(Device near, Device.Identity heard) {
         String site = directory.site(near.target());
         Map<Boolean, List<TargetId>> candidates = directory.candidates(heard).stream()
-                .collect(Collectors.partitioningBy(target -> directory.site(target).equals(site)));
+                .collect(Collectors.partitioningBy(
+                        target -> directory.site(target).equals(site)));
         List<Device> local = fitting(candidates.getOrDefault(true, List.of()), heard);
         return Names.only(local.stream().filter(one -> hasChassis(one, heard)).map(Device::target))
                 .flatMap(this::device)
                 .or(() -> {
                     List<Device> others = fitting(candidates.getOrDefault(false, List.of()), heard);
-                    return Names.only(others.stream().filter(one -> hasChassis(one, heard)).map(Device::target))
-                            .or(() -> Names.only((local.isEmpty() ? others : local).stream().map(Device::target)))
+                    return Names.only(others.stream()
+                                    .filter(one -> hasChassis(one, heard))
+                                    .map(Device::target))
+                            .or(() -> Names.only(
+                                    (local.isEmpty() ? others : local).stream().map(Device::target)))
                             .flatMap(this::device);
                 });
     }
 
     private List<Device> fitting(List<TargetId> targets, Device.Identity heard) {
-        return targets.stream().flatMap(target -> device(target).stream()).filter(one -> is(one, heard)).toList();
+        return targets.stream()
+                .flatMap(target -> device(target).stream())
+                .filter(one -> is(one, heard))
+                .toList();
     }
 
     private static boolean hasChassis(Device device, Device.Identity heard) {
-        return !heard.chassis().isEmpty() && heard.chassis().equals(device.identity().chassis());
+        return !heard.chassis().isEmpty()
+                && heard.chassis().equals(device.identity().chassis());
     }
 
     private static boolean is(Device device, Device.Identity heard) {
         return heard.chassis().isEmpty() || device.identity().chassis().isEmpty()
-                ? Names.isSameHost(heard.name(), device.identity().name()) || Names.isSameHost(heard.name(), device.target().value())
+                ? Names.isSameHost(heard.name(), device.identity().name())
+                        || Names.isSameHost(heard.name(), device.target().value())
                 : hasChassis(device, heard);
     }
 }

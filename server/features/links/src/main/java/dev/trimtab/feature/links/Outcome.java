@@ -43,6 +43,8 @@ record Outcome(Kind kind, Verdict verdict, String text, boolean isPlanned, List<
     }
 
     Stream<TargetId> targets() {
-        return places.stream().flatMap(place -> Stream.ofNullable(place.device())).map(Device::target);
+        return places.stream()
+                .flatMap(place -> Stream.ofNullable(place.device()))
+                .map(Device::target);
     }
 }

@@ -21,11 +21,12 @@ import java.util.Set;
 
 /** Raises the differences from the plans. Whoever may read a port sees its alarm, so the text has nothing of the plan. */
 final class PlanAlarms implements AlarmSource {
-    private static final AlarmType CABLE = new AlarmType("cable-not-as-planned", "The map says how to plug the cable. Or correct the plan.");
-    private static final AlarmType SERIAL =
-            new AlarmType("device-not-as-planned", "The map has both serial numbers. Exchange the device, or correct the plan.");
-    private static final AlarmType UNREAD =
-            new AlarmType("plan-unread", "Check the plan's settings. Its cables are not compared until it can be read.");
+    private static final AlarmType CABLE =
+            new AlarmType("cable-not-as-planned", "The map says how to plug the cable. Or correct the plan.");
+    private static final AlarmType SERIAL = new AlarmType(
+            "device-not-as-planned", "The map has both serial numbers. Exchange the device, or correct the plan.");
+    private static final AlarmType UNREAD = new AlarmType(
+            "plan-unread", "Check the plan's settings. Its cables are not compared until it can be read.");
 
     private final Kernel kernel;
     private final Directory directory;
@@ -67,7 +68,8 @@ final class PlanAlarms implements AlarmSource {
     @Override
     public void check(Findings findings) {
         var network = new Network(
-                directory, target -> kernel.targets().findLoaded(target).map(view -> new VisibleTarget(view, Visibility.ALL)));
+                directory,
+                target -> kernel.targets().findLoaded(target).map(view -> new VisibleTarget(view, Visibility.ALL)));
         Map<LinkSettings.Pairing, List<List<TargetId>>> found = new HashMap<>();
         Set<TargetId> unread = new HashSet<>(kernel.targets().loading());
         Set<TargetId> silent = new HashSet<>();
@@ -79,15 +81,24 @@ final class PlanAlarms implements AlarmSource {
             if (plan == null || members.isEmpty()) {
                 unread.addAll(members);
                 String problem = plan == null ? reading.problem() : "its selector matches no target";
-                findings.raise(new Finding(UNREAD.at(Resource.of(TargetId.SYSTEM, pairing.entry())), Severity.WARNING, problem)
-                        .after(pairing.delay()));
+                findings.raise(
+                        new Finding(UNREAD.at(Resource.of(TargetId.SYSTEM, pairing.entry())), Severity.WARNING, problem)
+                                .after(pairing.delay()));
                 continue;
             }
             List<Device> devices = network.devices(members);
             // Nothing tells whether a silent device still has a cable that is not in the plan.
-            devices.stream().filter(device -> !device.gap().isEmpty()).map(Device::target).forEach(silent::add);
+            devices.stream()
+                    .filter(device -> !device.gap().isEmpty())
+                    .map(Device::target)
+                    .forEach(silent::add);
             List<Outcome> outcomes = Comparison.of(plan, devices, network);
-            found.put(pairing, outcomes.stream().filter(Outcome::differs).map(one -> one.targets().toList()).toList());
+            found.put(
+                    pairing,
+                    outcomes.stream()
+                            .filter(Outcome::differs)
+                            .map(one -> one.targets().toList())
+                            .toList());
             for (Outcome outcome : outcomes) {
                 if (outcome.verdict() == Outcome.Verdict.UNKNOWN) {
                     outcome.places().forEach(place -> unknown.add(List.of(place.name(), place.port())));
@@ -103,7 +114,10 @@ final class PlanAlarms implements AlarmSource {
     }
 
     private Finding finding(Outcome outcome) {
-        Outcome.Place place = outcome.places().stream().filter(one -> one.device() != null).findFirst().orElseThrow();
+        Outcome.Place place = outcome.places().stream()
+                .filter(one -> one.device() != null)
+                .findFirst()
+                .orElseThrow();
         Device device = Objects.requireNonNull(place.device());
         String path = device.port(place.port()).path();
         var resource = new Resource(device.target(), path.isEmpty() ? "/" : path);

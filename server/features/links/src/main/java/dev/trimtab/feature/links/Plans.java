@@ -25,7 +25,8 @@ final class Plans {
     private final SystemSection<LinkSettings> settings;
     private final NetBoxReader netbox;
     private final Map<LinkSettings.Pairing, Reading> fromNetBox = new ConcurrentHashMap<>();
-    private final Cache<TargetSnapshot, Map<String, Reading>> fromTargets = CacheBuilder.newBuilder().weakKeys().build();
+    private final Cache<TargetSnapshot, Map<String, Reading>> fromTargets =
+            CacheBuilder.newBuilder().weakKeys().build();
 
     /** A plan, or why there is none. */
     record Reading(@Nullable Plan plan, String problem, Instant time) {}
@@ -45,7 +46,9 @@ final class Plans {
         TargetId target = pairing.target();
         // Only the readers of the setting learn that its target is gone.
         return target == null || kernel.targets().findLoaded(target).isEmpty()
-                ? reader.target(TargetId.SYSTEM).filter(one -> one.visibility().seesAllOf(pairing.entry())).isPresent()
+                ? reader.target(TargetId.SYSTEM)
+                        .filter(one -> one.visibility().seesAllOf(pairing.entry()))
+                        .isPresent()
                 : reader.target(target)
                         .filter(one -> one.visibility().seesAllOf(ProvisionedPlan.path(pairing.site())))
                         .isPresent();

@@ -56,8 +56,12 @@ final class ProvisionedPlan {
         Map<String, Optional<JsonNode>> types = new HashMap<>();
         var plan = new ProvisionedPlan();
         for (JsonNode device : json.path("device")) {
-            plan.add(site, device, types.computeIfAbsent(
-                    device.path("type").asText(), type -> read(target, Path.of(new PathElement("device-type", Map.of("name", type))))));
+            plan.add(
+                    site,
+                    device,
+                    types.computeIfAbsent(
+                            device.path("type").asText(),
+                            type -> read(target, Path.of(new PathElement("device-type", Map.of("name", type))))));
         }
         for (JsonNode cable : json.path("cable")) {
             boolean isPlanned = cable.path("status").asText().equals("planned");
@@ -68,16 +72,20 @@ final class ProvisionedPlan {
     }
 
     private static Optional<JsonNode> read(VisibleTarget target, Path entry) {
-        return target.find(entry, Content.CONFIG, false).stream().findFirst().map(match -> Json.read(target.json(match, CONFIGURED)));
+        return target.find(entry, Content.CONFIG, false).stream()
+                .findFirst()
+                .map(match -> Json.read(target.json(match, CONFIGURED)));
     }
 
     private void add(String site, JsonNode device, Optional<JsonNode> type) {
         String name = device.path("name").asText();
-        units.put(name, new Plan.Unit(
+        units.put(
                 name,
-                device.path("display-name").asText(site + "-" + name),
-                device.path("serial-number").asText(),
-                device.path("status").asText().equals("planned")));
+                new Plan.Unit(
+                        name,
+                        device.path("display-name").asText(site + "-" + name),
+                        device.path("serial-number").asText(),
+                        device.path("status").asText().equals("planned")));
         Stream.concat(type.stream(), Stream.of(device))
                 .flatMap(owner -> owner.path("interface").valueStream())
                 .forEach(port -> ports.merge(
@@ -106,7 +114,8 @@ final class ProvisionedPlan {
 
     private Plan.End end(Socket socket) {
         return new Plan.End(
-                Objects.requireNonNull(units.get(socket.device())), port(socket).path("display-name").asText(socket.port()));
+                Objects.requireNonNull(units.get(socket.device())),
+                port(socket).path("display-name").asText(socket.port()));
     }
 
     /** Returns empty for a path that ends at a panel. */
@@ -128,7 +137,9 @@ final class ProvisionedPlan {
                 hop = hops.get(rear);
             } else {
                 boolean isTrunk = port.path("positions").asInt(1) > 1 && !positions.isEmpty();
-                hop = front(hop.to(), isTrunk ? positions.removeLast() : 1).map(hops::get).orElse(null);
+                hop = front(hop.to(), isTrunk ? positions.removeLast() : 1)
+                        .map(hops::get)
+                        .orElse(null);
             }
         }
         return Optional.empty();

@@ -35,7 +35,8 @@ final class Lab implements AutoCloseable {
     static final String SETTINGS = "/api/v1/targets/system/data?path=/system/links";
 
     /** These modules have only the shapes of the standards' modules with the same names. */
-    private static final Map<String, String> MODULES = Map.of("openconfig-lldp", """
+    private static final Map<String, String> MODULES =
+            Map.of("openconfig-lldp", """
             container lldp {
               container state { config false; leaf enabled { type boolean; }
                 leaf system-name { type string; } leaf chassis-id { type string; } }
@@ -65,7 +66,12 @@ final class Lab implements AutoCloseable {
     Lab(Path folder) {
         List<LinksFeature> made = new ArrayList<>();
         rest = new RestFixture(folder, List.of(p -> {
-            made.add(new LinksFeature(p.kernel(), p.features(), p.changeRequests(), name -> credentials.getOrDefault(name, Credentials.of(name, Map.of())), Proxies.NONE));
+            made.add(new LinksFeature(
+                    p.kernel(),
+                    p.features(),
+                    p.changeRequests(),
+                    name -> credentials.getOrDefault(name, Credentials.of(name, Map.of())),
+                    Proxies.NONE));
             return made.getFirst();
         }));
         feature = made.getFirst();
@@ -79,7 +85,10 @@ final class Lab implements AutoCloseable {
                     .addObject()
                     .put("file-name", module + ".yang")
                     .put("implemented", true)
-                    .put("text", "module %1$s { yang-version 1.1; namespace urn:%1$s; prefix p; %2$s }".formatted(module, MODULES.get(module)));
+                    .put(
+                            "text",
+                            "module %1$s { yang-version 1.1; namespace urn:%1$s; prefix p; %2$s }"
+                                    .formatted(module, MODULES.get(module)));
         }
         ok(rest.put("/api/v1/models/" + name + "/1.0.0", model.toString()));
     }
@@ -92,7 +101,8 @@ final class Lab implements AutoCloseable {
     void target(String name, String model, String site) {
         ok(rest.put(
                 "/api/v1/targets/system/data?path=/system/targets/target%5Bname=" + name + "%5D",
-                "{'model': '%s', 'version': '1.0.0', 'label': [{'name': 'site', 'value': '%s'}]}".formatted(model, site)));
+                "{'model': '%s', 'version': '1.0.0', 'label': [{'name': 'site', 'value': '%s'}]}"
+                        .formatted(model, site)));
     }
 
     /** Adds switches with the ports Ethernet1 to Ethernet3, and the serial number {@code SN-NAME}. */
@@ -120,7 +130,10 @@ final class Lab implements AutoCloseable {
 
     /** Has a port hear exactly one neighbour. */
     void hear(String name, int port, String neighbour) {
-        set(name, "/lldp/interfaces/interface/" + (port - 1), "{'neighbors': {'neighbor': [{'id': '1', 'state': " + neighbour + "}]}}");
+        set(
+                name,
+                "/lldp/interfaces/interface/" + (port - 1),
+                "{'neighbors': {'neighbor': [{'id': '1', 'state': " + neighbour + "}]}}");
     }
 
     void unplug(String name, int port) {
@@ -144,7 +157,8 @@ final class Lab implements AutoCloseable {
         LoadedModel model = targets.require(target).model();
         var tree = model.newOperationalTree();
         if (state != null) {
-            var decoded = JsonReader.read(model, Instance.root(model), state.toString().getBytes(StandardCharsets.UTF_8), false, Content.ALL);
+            var decoded = JsonReader.read(
+                    model, Instance.root(model), state.toString().getBytes(StandardCharsets.UTF_8), false, Content.ALL);
             assertThat(decoded.violations()).isEmpty();
             var draft = new TreeDraft(tree.takeSnapshot().newModification());
             TreeEdits.merge(draft, model, Instance.root(model), Objects.requireNonNull(decoded.node()));
@@ -163,11 +177,16 @@ final class Lab implements AutoCloseable {
 
     static List<String> links(JsonNode map) {
         Map<String, String> names = new HashMap<>();
-        map.path("devices").forEach(one -> names.put(one.path("id").asText(), (one.path("managed").asBoolean() ? "" : "?") + one.path("name").asText()));
+        map.path("devices")
+                .forEach(one -> names.put(
+                        one.path("id").asText(),
+                        (one.path("managed").asBoolean() ? "" : "?")
+                                + one.path("name").asText()));
         return map.path("links")
                 .valueStream()
                 .map(link -> Stream.of(link.path("a"), link.path("b"))
-                        .map(end -> names.get(end.path("device").asText()) + " " + end.path("port").asText())
+                        .map(end -> names.get(end.path("device").asText()) + " "
+                                + end.path("port").asText())
                         .collect(Collectors.joining(" - ")))
                 .toList();
     }
@@ -180,7 +199,8 @@ final class Lab implements AutoCloseable {
         return map.path("checks")
                 .valueStream()
                 .filter(check -> !check.path("verdict").asText().equals("as-planned"))
-                .map(check -> check.path("verdict").asText() + ": " + check.path("text").asText())
+                .map(check -> check.path("verdict").asText() + ": "
+                        + check.path("text").asText())
                 .toList();
     }
 

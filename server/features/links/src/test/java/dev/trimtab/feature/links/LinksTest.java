@@ -37,11 +37,14 @@ class LinksTest {
     void start(@TempDir Path folder) {
         lab = new Lab(folder);
         ObjectNode model = Json.object();
-        new ProvisioningPlugin().describe().sources().forEach(source -> model.withArrayProperty("source")
-                .addObject()
-                .put("file-name", source.fileName())
-                .put("implemented", source.implemented())
-                .put("text", source.text()));
+        new ProvisioningPlugin()
+                .describe()
+                .sources()
+                .forEach(source -> model.withArrayProperty("source")
+                        .addObject()
+                        .put("file-name", source.fileName())
+                        .put("implemented", source.implemented())
+                        .put("text", source.text()));
         ok(lab.rest.put("/api/v1/models/provisioning/1.0.0", model.toString().replace("'", "\\u0027")));
         lab.target("plans", "provisioning", "none");
         ok(lab.rest.patch("/api/v1/targets/plans/data", """
@@ -69,9 +72,14 @@ class LinksTest {
         JsonNode map = lab.map("a");
 
         assertThat(links(map))
-                .containsExactlyInAnyOrder("a-1 Ethernet1 - a-2 Ethernet2", "a-1 Ethernet2 - far-1 Ethernet1", "a-2 Ethernet3 - ?<b>phone</b> wan");
+                .containsExactlyInAnyOrder(
+                        "a-1 Ethernet1 - a-2 Ethernet2",
+                        "a-1 Ethernet2 - far-1 Ethernet1",
+                        "a-2 Ethernet3 - ?<b>phone</b> wan");
         assertThat(map.at("/devices/0/serials/0").asText()).isEqualTo("SN-a-1");
-        assertThat(ok(lab.rest.get("/api/v1/link-sites")).findValuesAsText("name")).contains("a", "far").doesNotContain("none");
+        assertThat(ok(lab.rest.get("/api/v1/link-sites")).findValuesAsText("name"))
+                .contains("a", "far")
+                .doesNotContain("none");
         assertThat(lab.rest.get("/api/v1/links?site=absent").status()).isEqualTo(404);
     }
 
@@ -84,18 +92,26 @@ class LinksTest {
         }
         lab.switches("real", "left", "right");
         for (String host : List.of("left", "right")) {
-            lab.set(host, "/lldp/state", "{'chassis-id': '" + said.getProperty(host + ".local-chassis.chassis.mac") + "'}");
+            lab.set(
+                    host,
+                    "/lldp/state",
+                    "{'chassis-id': '" + said.getProperty(host + ".local-chassis.chassis.mac") + "'}");
             for (int port = 1; port <= 2; port++) {
                 String at = host + ".lldp.Ethernet" + port + ".";
-                lab.hear(host, port, "{'system-name': '%s', 'chassis-id': '%s', 'port-id': '%s', 'port-description': '%s'}".formatted(
-                        said.getProperty(at + "chassis.name"),
-                        said.getProperty(at + "chassis.mac"),
-                        said.getProperty(at + "port.ifname", said.getProperty(at + "port.mac")),
-                        said.getProperty(at + "port.descr")));
+                lab.hear(
+                        host,
+                        port,
+                        "{'system-name': '%s', 'chassis-id': '%s', 'port-id': '%s', 'port-description': '%s'}"
+                                .formatted(
+                                        said.getProperty(at + "chassis.name"),
+                                        said.getProperty(at + "chassis.mac"),
+                                        said.getProperty(at + "port.ifname", said.getProperty(at + "port.mac")),
+                                        said.getProperty(at + "port.descr")));
             }
         }
 
-        assertThat(links(lab.map("real"))).containsExactlyInAnyOrder("left Ethernet1 - right Ethernet2", "left Ethernet2 - right Ethernet1");
+        assertThat(links(lab.map("real")))
+                .containsExactlyInAnyOrder("left Ethernet1 - right Ethernet2", "left Ethernet2 - right Ethernet1");
     }
 
     @Test
@@ -115,7 +131,8 @@ class LinksTest {
         lab.hear("c-1", 2, "{'system-name': 'C-2', 'port-id': '02:00:00:00:00:01', 'port-description': 'uplink'}");
         lab.hear("c-2", 3, "{'chassis-id': 'id-c-1', 'port-id': 'Ethernet2'}");
 
-        assertThat(links(lab.map("c"))).containsExactlyInAnyOrder("c-1 Ethernet1 - ?c-2 Et1", "c-1 Ethernet2 - c-2 Ethernet3");
+        assertThat(links(lab.map("c")))
+                .containsExactlyInAnyOrder("c-1 Ethernet1 - ?c-2 Et1", "c-1 Ethernet2 - c-2 Ethernet3");
     }
 
     @Test
@@ -131,12 +148,14 @@ class LinksTest {
         lab.report("d-2", Lab.json("{'peer': [{'at': 'x1', 'host': 'd-1', 'port': 'p2'}]}"));
         assertThat(links(lab.map("d"))).containsExactlyInAnyOrder("d-1 p1 - ?pc eth0", "d-1 p1 - ?phone wan");
 
-        String hint = "{'hint': [{'model': 'vendor', 'path': '/peer', 'lldp': {'local-port': 'at', 'system-name': 'host', 'port-id': '%s'}}]}";
+        String hint =
+                "{'hint': [{'model': 'vendor', 'path': '/peer', 'lldp': {'local-port': 'at', 'system-name': 'host', 'port-id': '%s'}}]}";
         ok(lab.rest.patch("/api/v1/targets/system/data?path=/system/hints", hint.formatted("port")));
         assertThat(links(lab.map("d"))).contains("d-2 x1 - d-1 p2");
 
         ok(lab.rest.patch("/api/v1/targets/system/data?path=/system/hints", hint.formatted("prot")));
-        assertThat(lab.map("d").findValuesAsText("gap")).containsExactly("the hint for LLDP names /peer/prot, which is no leaf of its model");
+        assertThat(lab.map("d").findValuesAsText("gap"))
+                .containsExactly("the hint for LLDP names /peer/prot, which is no leaf of its model");
     }
 
     @Test
@@ -150,8 +169,12 @@ class LinksTest {
         assertThat(links(map)).containsExactly("umbrella Ethernet1 - ?e-1.example.org Et3");
         assertThat(map.path("plans")).isEmpty();
         assertThat(map.toString()).doesNotContain("SN-e-1", "e-2", "verdict");
-        assertThat(lab.rest.sendAs(RestFixture.basic("nobody"), "GET", "/api/v1/links?site=e", "").status()).isEqualTo(404);
-        assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/link-sites", "")).findValuesAsText("devices"))
+        assertThat(lab.rest
+                        .sendAs(RestFixture.basic("nobody"), "GET", "/api/v1/links?site=e", "")
+                        .status())
+                .isEqualTo(404);
+        assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/link-sites", ""))
+                        .findValuesAsText("devices"))
                 .containsExactly("1");
     }
 
@@ -167,8 +190,12 @@ class LinksTest {
                   {'name': 'c2', 'a': {'device': 'S-1', 'interface': 'Ethernet2'}, 'b': {'device': 'p1', 'interface': 'f2'}},
                   {'name': 'c3', 'a': {'device': 'p1', 'interface': 'r'}, 'b': {'device': 'p2', 'interface': 'r'}},
                   {'name': 'c4', 'a': {'device': 'p2', 'interface': 'f2'}, 'b': {'device': 'S-2', 'interface': 'Ethernet2'}}]}]}
-                """.replace("'S", "'" + site).replace("'" + site + "N-S", "'SN-" + site)));
-        ok(lab.rest.patch(Lab.SETTINGS, "{'plan': [{'name': '%1$s', 'selector': 'site=%1$s', 'site': '%1$s', 'target': 'plans'}]}".formatted(site)));
+                """.replace("'S", "'" + site)
+                .replace("'" + site + "N-S", "'SN-" + site)));
+        ok(lab.rest.patch(
+                Lab.SETTINGS,
+                "{'plan': [{'name': '%1$s', 'selector': 'site=%1$s', 'site': '%1$s', 'target': 'plans'}]}"
+                        .formatted(site)));
         lab.plug(site + "-1", 1, site + "-2", 1);
         lab.plug(site + "-1", 2, site + "-2", 2);
         assertThat(lab.findings(site)).isEmpty();
@@ -180,7 +207,9 @@ class LinksTest {
         lab.plug("f-1", 1, "f-2", 2);
         lab.plug("f-1", 2, "f-2", 1);
 
-        assertThat(lab.findings("f")).singleElement().asString()
+        assertThat(lab.findings("f"))
+                .singleElement()
+                .asString()
                 .startsWith("misplaced: Two cables are swapped. Exchange the plugs in f-1 Ethernet")
                 .contains("f-1 Ethernet1", "f-1 Ethernet2", "f-2 Ethernet1", "f-2 Ethernet2");
         assertThat(lab.map("f").path("links").findValuesAsText("verdict")).containsExactly("misplaced", "misplaced");
@@ -190,7 +219,8 @@ class LinksTest {
             assertThat(alarm.text()).doesNotContain("f-2");
         });
         assertThat(ok(lab.rest.get("/api/v1/link-sites")).path("sites").valueStream())
-                .anyMatch(site -> site.path("name").asText().equals("f") && site.path("findings").asInt() == 1);
+                .anyMatch(site -> site.path("name").asText().equals("f")
+                        && site.path("findings").asInt() == 1);
 
         AlarmId raised = alarms.of("f-1").getFirst().id();
         assertThat(alarms.kept).noneMatch(keeps -> keeps.test(raised));
@@ -206,10 +236,16 @@ class LinksTest {
         assertThat(lab.findings("g")).as("one end still hears the other").isEmpty();
 
         lab.unplug("g-2", 1);
-        assertThat(lab.findings("g")).containsExactly("missing: g-1 Ethernet1 should lead to g-2 Ethernet1, but neither port has a neighbour.");
+        assertThat(lab.findings("g"))
+                .containsExactly(
+                        "missing: g-1 Ethernet1 should lead to g-2 Ethernet1, but neither port has a neighbour.");
 
         lab.set("g-2", "/lldp/interfaces/interface/0/state", "{'enabled': false}");
-        assertThat(lab.findings("g")).singleElement().asString().startsWith("unknown").contains("g-2 Ethernet1 is not known to run LLDP");
+        assertThat(lab.findings("g"))
+                .singleElement()
+                .asString()
+                .startsWith("unknown")
+                .contains("g-2 Ethernet1 is not known to run LLDP");
 
         lab.set("g-2", "/lldp/interfaces/interface/0/state", "{'enabled': true}");
         lab.set("g-2", "/lldp/state", "{'enabled': false}");
@@ -228,11 +264,12 @@ class LinksTest {
         lab.set("h-1", "/components/component/0/state", "{'serial-no': 'SN-h-2'}");
         lab.set("h-2", "/components/component/0/state", "{'serial-no': 'new'}");
 
-        assertThat(lab.findings("h")).containsExactlyInAnyOrder(
-                "misplaced: h-1 Ethernet1 should lead to h-2 Ethernet1, but h-1 Ethernet1 leads to h-2 Ethernet3.",
-                "unplanned: h-1 Ethernet3 leads to laptop eth0, and the plan has no such cable.",
-                "misplaced: h-1 should have the serial number SN-h-1, but has SN-h-2, which is planned for h-2.",
-                "missing: h-2 should have the serial number SN-h-2, but has new.");
+        assertThat(lab.findings("h"))
+                .containsExactlyInAnyOrder(
+                        "misplaced: h-1 Ethernet1 should lead to h-2 Ethernet1, but h-1 Ethernet1 leads to h-2 Ethernet3.",
+                        "unplanned: h-1 Ethernet3 leads to laptop eth0, and the plan has no such cable.",
+                        "misplaced: h-1 should have the serial number SN-h-1, but has SN-h-2, which is planned for h-2.",
+                        "missing: h-2 should have the serial number SN-h-2, but has new.");
     }
 
     @Test
@@ -242,7 +279,9 @@ class LinksTest {
         lab.unplug("i-2", 2);
         assertThat(alarms().of("i-1")).hasSize(1);
 
-        ok(lab.rest.patch("/api/v1/targets/plans/data", "{'site': [{'name': 'i', 'cable': [{'name': 'c3', 'status': 'planned'}]}]}"));
+        ok(lab.rest.patch(
+                "/api/v1/targets/plans/data",
+                "{'site': [{'name': 'i', 'cable': [{'name': 'c3', 'status': 'planned'}]}]}"));
 
         assertThat(lab.findings("i")).singleElement().asString().startsWith("missing");
         assertThat(alarms().of("i-1")).isEmpty();
@@ -252,7 +291,9 @@ class LinksTest {
     @CsvSource({"site in, plans, selector", "site=a, absent, no target of the model provisioning"})
     void planThatCouldNeverWorkIsRefused(String selector, String target, String cause) {
         var answer = lab.rest.patch(
-                Lab.SETTINGS, "{'plan': [{'name': 'bad', 'selector': '%s', 'site': 's', 'target': '%s'}]}".formatted(selector, target));
+                Lab.SETTINGS,
+                "{'plan': [{'name': 'bad', 'selector': '%s', 'site': 's', 'target': '%s'}]}"
+                        .formatted(selector, target));
 
         assertThat(answer.status()).isEqualTo(422);
         assertThat(answer.text()).contains(cause);
@@ -268,7 +309,12 @@ class LinksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Gi0/1, GigabitEthernet0/1, true", "Te0/1, GigabitEthernet0/1, false", "eth1, eth11, false", "1, eth1, false"})
+    @CsvSource({
+        "Gi0/1, GigabitEthernet0/1, true",
+        "Te0/1, GigabitEthernet0/1, false",
+        "eth1, eth11, false",
+        "1, eth1, false"
+    })
     void shortNameOfAPortIsThatPort(String one, String other, boolean isSame) {
         assertThat(Names.isSamePort(one, other)).isEqualTo(isSame);
     }
@@ -284,7 +330,9 @@ class LinksTest {
         private final List<Predicate<AlarmId>> kept = new ArrayList<>();
 
         List<Finding> of(String target) {
-            return raised.stream().filter(one -> one.id().target().value().equals(target)).toList();
+            return raised.stream()
+                    .filter(one -> one.id().target().value().equals(target))
+                    .toList();
         }
 
         @Override

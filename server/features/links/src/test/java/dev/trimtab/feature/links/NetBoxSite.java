@@ -43,7 +43,13 @@ final class NetBoxSite implements AutoCloseable {
 
     private long device(String name) {
         return person.create(
-                "dcim/devices/", "{'name': '%s', 'serial': 'SN-%s', 'site': %d, 'device_type': %d, 'role': %d}", name, name, site, type, role);
+                "dcim/devices/",
+                "{'name': '%s', 'serial': 'SN-%s', 'site': %d, 'device_type': %d, 'role': %d}",
+                name,
+                name,
+                site,
+                type,
+                role);
     }
 
     private long port(long device, String name) {
@@ -52,7 +58,12 @@ final class NetBoxSite implements AutoCloseable {
 
     private void cable(long a, long b, String status) {
         String end = "[{'object_type': 'dcim.interface', 'object_id': %d}]";
-        person.create("dcim/cables/", "{'a_terminations': " + end + ", 'b_terminations': " + end + ", 'status': '%s'}", a, b, status);
+        person.create(
+                "dcim/cables/",
+                "{'a_terminations': " + end + ", 'b_terminations': " + end + ", 'status': '%s'}",
+                a,
+                b,
+                status);
     }
 
     void checkPlan() {
@@ -66,16 +77,21 @@ final class NetBoxSite implements AutoCloseable {
         List<JsonNode> before = person.objects();
 
         plan("netbox");
-        assertThat(lab.findings("n")).containsExactlyInAnyOrder(
-                "missing: n-1 Ethernet2 should lead to n-2 Ethernet2, but neither port has a neighbour.",
-                "unknown: n-1 Ethernet3 should lead to server eno1, and server is not among the compared targets.");
+        assertThat(lab.findings("n"))
+                .containsExactlyInAnyOrder(
+                        "missing: n-1 Ethernet2 should lead to n-2 Ethernet2, but neither port has a neighbour.",
+                        "unknown: n-1 Ethernet3 should lead to server eno1, and server is not among the compared targets.");
         assertThat(lab.map("n").path("checks").findValuesAsText("planned")).containsOnlyOnce("true");
-        lab.hear("n-1", 3, "{'system-name': 'server.example.org', 'port-id': '02:00:00:00:00:07', 'port-description': 'eno1'}");
+        lab.hear(
+                "n-1",
+                3,
+                "{'system-name': 'server.example.org', 'port-id': '02:00:00:00:00:07', 'port-description': 'eno1'}");
         assertThat(lab.findings("n")).hasSize(1);
         assertThat(person.objects()).isEqualTo(before);
 
         plan("wrong");
-        assertThat(lab.map("n").at("/plans/0/problem").asText()).contains("does not accept the token of the credentials wrong");
+        assertThat(lab.map("n").at("/plans/0/problem").asText())
+                .contains("does not accept the token of the credentials wrong");
         assertThat(lab.map("n").path("checks")).isEmpty();
         ok(lab.rest.delete(Lab.SETTINGS + "/plan%5Bname=n%5D"));
     }
@@ -108,12 +124,15 @@ final class NetBoxSite implements AutoCloseable {
         filter("'protocol': 'netconf'");
         assertThat(poll()).singleElement().asString().contains("they need the file known_hosts");
 
-        lab.credentials.put("routers", Credentials.of("routers", Map.of("username", "u", "password", "p", "known_hosts", "# none yet")));
-        assertThat(poll()).contains(
-                "r1 would-commit: add it at 127.0.1.1, observed",
-                "mine refused: a target of this name was not added by this filter, and is left alone",
-                "bad name refused: its name cannot be that of a target",
-                "outside refused: its address 127.0.2.1 is in none of the filter's networks");
+        lab.credentials.put(
+                "routers",
+                Credentials.of("routers", Map.of("username", "u", "password", "p", "known_hosts", "# none yet")));
+        assertThat(poll())
+                .contains(
+                        "r1 would-commit: add it at 127.0.1.1, observed",
+                        "mine refused: a target of this name was not added by this filter, and is left alone",
+                        "bad name refused: its name cannot be that of a target",
+                        "outside refused: its address 127.0.2.1 is in none of the filter's networks");
         assertThat(lab.rest.get(TARGET.formatted("r1")).status()).isEqualTo(404);
 
         filter("'dry-run': false");
@@ -134,26 +153,44 @@ final class NetBoxSite implements AutoCloseable {
         person.edit("dcim/devices/", Objects.requireNonNull(ids.get("r2")), "{'role': %d}", spine);
         address(Objects.requireNonNull(ids.get("r1")), "127.0.1.9");
         person.edit("dcim/devices/", Objects.requireNonNull(ids.get("r3")), "{'status': 'offline'}");
-        assertThat(poll()).contains("r1 requested: move it to 127.0.1.9", "r2 requested: set the label role=spine", "r3 requested: remove it");
+        assertThat(poll())
+                .contains(
+                        "r1 requested: move it to 127.0.1.9",
+                        "r2 requested: set the label role=spine",
+                        "r3 requested: remove it");
         poll();
         assertThat(revision()).isEqualTo(revision);
         var waiting = lab.rest.platform.changeRequests().waiting();
         assertThat(waiting).hasSize(3);
-        String move = waiting.stream().filter(one -> one.comment().contains("move it to")).findFirst().orElseThrow().id();
+        String move = waiting.stream()
+                .filter(one -> one.comment().contains("move it to"))
+                .findFirst()
+                .orElseThrow()
+                .id();
         ok(lab.rest.post("/api/v1/change-requests/" + move + "/commit", "{}"));
         assertThat(target("r1")).contains("127.0.1.9");
 
         filter("'status': ['failed']");
-        assertThat(poll()).contains("NetBox shows no device for this filter").noneMatch(step -> step.contains("requested"));
+        assertThat(poll())
+                .contains("NetBox shows no device for this filter")
+                .noneMatch(step -> step.contains("requested"));
         filter("'netbox': " + server.formatted("wrong"));
         assertThat(poll()).singleElement().asString().contains("does not accept the token");
         assertThat(target("r3")).contains("127.0.1.3");
-        assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/netbox-filters", "")).path("filters")).isEmpty();
+        assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/netbox-filters", ""))
+                        .path("filters"))
+                .isEmpty();
         ok(lab.rest.delete(Lab.SETTINGS + "/filter%5Bname=f%5D"));
     }
 
     private Revision revision() {
-        return lab.rest.platform.kernel().targets().require(TargetId.SYSTEM).snapshot().revision();
+        return lab.rest
+                .platform
+                .kernel()
+                .targets()
+                .require(TargetId.SYSTEM)
+                .snapshot()
+                .revision();
     }
 
     private String target(String name) {
@@ -167,18 +204,26 @@ final class NetBoxSite implements AutoCloseable {
     /** Polls, and returns the problem and the steps. */
     private List<String> poll() {
         Targets targets = lab.rest.platform.kernel().targets();
-        lab.feature.follower.poll(SystemSection.of(targets, "links", LinkSettings.class).in(targets).filters().getFirst());
+        lab.feature.follower.poll(SystemSection.of(targets, "links", LinkSettings.class)
+                .in(targets)
+                .filters()
+                .getFirst());
         JsonNode filter = ok(lab.rest.get("/api/v1/netbox-filters")).at("/filters/0");
         return Stream.concat(
                         filter.findValuesAsText("problem").stream(),
-                        filter.path("steps").valueStream().map(step ->
-                                step.path("device").asText() + " " + step.path("outcome").asText() + ": " + step.path("text").asText()))
+                        filter.path("steps")
+                                .valueStream()
+                                .map(step -> step.path("device").asText() + " "
+                                        + step.path("outcome").asText() + ": "
+                                        + step.path("text").asText()))
                 .toList();
     }
 
     private void plan(String credentials) {
         ok(lab.rest.patch(
-                Lab.SETTINGS, "{'plan': [{'name': 'n', 'selector': 'site=n', 'site': 'n', 'netbox': " + server.formatted(credentials) + "}]}"));
+                Lab.SETTINGS,
+                "{'plan': [{'name': 'n', 'selector': 'site=n', 'site': 'n', 'netbox': " + server.formatted(credentials)
+                        + "}]}"));
         lab.feature.plans.poll();
     }
 

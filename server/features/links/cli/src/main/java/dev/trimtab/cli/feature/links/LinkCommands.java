@@ -43,8 +43,8 @@ public final class LinkCommands implements FeatureCommands {
         var site = list.optionalArgumentOf("SITE", "a value of the label site; all sites if left out", String.class);
         var exitCode = list.flag(
                 "--exit-code",
-                "the exit code is " + ExitCode.DIFFERENT + " if something differs from the plan, and " + ExitCode.NO_VERDICT
-                        + " if something is unknown");
+                "the exit code is " + ExitCode.DIFFERENT + " if something differs from the plan, and "
+                        + ExitCode.NO_VERDICT + " if something is unknown");
         OutputOptions output = list.output();
         list.runs(api -> {
             List<String> sites = site.get()
@@ -54,7 +54,8 @@ public final class LinkCommands implements FeatureCommands {
                             .toList());
             ObjectNode document = Json.object();
             ArrayNode all = document.putArray("sites");
-            sites.forEach(name -> all.add(Call.of(LinksApi.GET_LINKS).filter("site", name).json(api)));
+            sites.forEach(name ->
+                    all.add(Call.of(LinksApi.GET_LINKS).filter("site", name).json(api)));
             List<LinkMapDto> maps = all.valueStream().map(LinkMapDto::of).toList();
             output.print(document, () -> LinkText.lines(maps));
             return exitCode.get() ? exitCode(maps) : ExitCode.OK;
@@ -63,14 +64,17 @@ public final class LinkCommands implements FeatureCommands {
 
     /** A site that was not compared, or not all of it, is not accepted. */
     private static int exitCode(List<LinkMapDto> maps) {
-        Set<String> verdicts =
-                maps.stream().flatMap(map -> map.checks().stream()).map(LinkCheckDto::verdict).collect(Collectors.toSet());
+        Set<String> verdicts = maps.stream()
+                .flatMap(map -> map.checks().stream())
+                .map(LinkCheckDto::verdict)
+                .collect(Collectors.toSet());
         if (!Set.of("as-planned", "unknown").containsAll(verdicts)) {
             return ExitCode.DIFFERENT;
         }
         boolean isCompared = !maps.isEmpty()
                 && maps.stream()
-                        .allMatch(map -> !map.checks().isEmpty() && map.plans().stream().allMatch(plan -> plan.problem() == null));
+                        .allMatch(map -> !map.checks().isEmpty()
+                                && map.plans().stream().allMatch(plan -> plan.problem() == null));
         return isCompared && !verdicts.contains("unknown") ? ExitCode.OK : ExitCode.NO_VERDICT;
     }
 }

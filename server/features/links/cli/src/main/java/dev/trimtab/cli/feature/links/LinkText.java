@@ -25,7 +25,8 @@ final class LinkText {
             Map<String, String> names = new HashMap<>();
             for (LinkDeviceDto device : map.devices()) {
                 names.put(device.id(), device.name() + (device.managed() ? "" : " (unmanaged)"));
-                notes.addIf(device.gap() != null, "the neighbours of {} are not known: {}", device.name(), device.gap());
+                notes.addIf(
+                        device.gap() != null, "the neighbours of {} are not known: {}", device.name(), device.gap());
             }
             for (CabledLinkDto link : map.links()) {
                 table.row(
@@ -37,8 +38,12 @@ final class LinkText {
                         link.verdict());
             }
             notes.addIf(map.plans().isEmpty(), "site '{}' has no plan that you may read", map.site());
-            map.plans().forEach(plan -> notes.addIf(plan.problem() != null, "plan {} is not read: {}", plan.name(), plan.problem()));
-            map.checks().forEach(check -> notes.addIf(!check.verdict().equals("as-planned"), "{}: {}", check.verdict(), check.text()));
+            map.plans()
+                    .forEach(plan -> notes.addIf(
+                            plan.problem() != null, "plan {} is not read: {}", plan.name(), plan.problem()));
+            map.checks()
+                    .forEach(check -> notes.addIf(
+                            !check.verdict().equals("as-planned"), "{}: {}", check.verdict(), check.text()));
         }
         return table.and().addAll(notes.toList()).toList();
     }
@@ -49,10 +54,22 @@ final class LinkText {
             if (filter.problem() != null) {
                 table.row(filter.name(), filter.polled(), "", "failed", filter.problem(), "");
             } else if (filter.steps().isEmpty()) {
-                table.row(filter.name(), filter.polled(), "", filter.polled() == null ? "not polled yet" : "nothing to do", "", "");
+                table.row(
+                        filter.name(),
+                        filter.polled(),
+                        "",
+                        filter.polled() == null ? "not polled yet" : "nothing to do",
+                        "",
+                        "");
             }
-            filter.steps().forEach(step ->
-                    table.row(filter.name(), filter.polled(), step.device(), step.outcome(), step.text(), step.request()));
+            filter.steps()
+                    .forEach(step -> table.row(
+                            filter.name(),
+                            filter.polled(),
+                            step.device(),
+                            step.outcome(),
+                            step.text(),
+                            step.request()));
         }
         return table.lines();
     }
