@@ -22,7 +22,7 @@ public record ConnectionTrial(ApiClient api, String target, ObjectNode connectio
                 .withTarget("system");
     }
 
-    /** @param before what is tried out with it, such as new credentials */
+    /** Tests the connection together with the operations {@code before}, such as new credentials. */
     public ConnectionOutcomeDto run(List<OperationDto> before) {
         ModelDto any = Call.of(ModelsApi.LIST_MODELS).send(api).models().stream()
                 .filter(model -> !model.name().equals("system"))
