@@ -8,6 +8,7 @@ import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
@@ -109,6 +110,9 @@ final class CredentialsSetCommand implements Callable<Integer> {
             var keys = new HostKeyEdit(storedKeys.read());
             var certificates = new CertificatePinEdit(storedCertificates.read());
             String before = keys.file() + certificates.file();
+            if (!(hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty())) {
+                checkDropped(api, files);
+            }
             editPins(api, keys, certificates, files);
             int exit = output.make(
                     api,
@@ -125,6 +129,26 @@ final class CredentialsSetCommand implements Callable<Integer> {
             }
             return exit;
         }
+    }
+
+    /** Who changes one device's pin rarely means to drop the CA or the key that other devices need. */
+    private void checkDropped(ApiClient api, ObjectNode files) {
+        List<String> dropped = CredentialsCommands.read(api, CredentialsCommands.path(name, ""))
+                .at("/state/file")
+                .valueStream()
+                .map(Plain::of)
+                .filter(file -> !files.has(file) && !file.equals(KNOWN_HOSTS) && !file.equals(CertificatePins.FILE))
+                .sorted()
+                .toList();
+        if (dropped.isEmpty()) {
+            return;
+        }
+        if (!tlsHosts.isEmpty()) {
+            throw new WrongInputException("the credentials " + name + " would lose " + String.join(", ", dropped)
+                    + ". Give these files again, as FILE=PATH or with --ask, or first set the credentials without"
+                    + " them and without --tls-host; nothing was stored");
+        }
+        terminal.err().println("files dropped: " + String.join(", ", dropped));
     }
 
     private void editPins(ApiClient api, HostKeyEdit keys, CertificatePinEdit certificates, ObjectNode files)
@@ -172,7 +196,8 @@ final class CredentialsSetCommand implements Callable<Integer> {
             throw new WrongInputException("name at least one file, a folder with files, or --ask FILE"
                     + (hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty()
                             ? ""
-                            : "; to change host keys or certificates, enter the login again"));
+                            : "; to change host keys or certificates, enter the login again, as with"
+                                    + " --ask username --ask password"));
         }
         return files;
     }
