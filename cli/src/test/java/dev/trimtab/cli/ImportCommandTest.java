@@ -89,6 +89,7 @@ class ImportCommandTest {
             --address a --set tls=false              | has an option of its own
             --address a --set exclusive=true         | after the import
             --address a --set encoding               | KEY=VALUE
+            --address a:830 --port 22                | one of --address and --port
             """)
     void optionsThatCannotWorkAreRefused(String options, String said) throws IOException {
         try (var server = new ScriptedServer()) {
@@ -100,6 +101,28 @@ class ImportCommandTest {
     }
 
     @Test
+    void deviceThatShowsNothingIsNotCalledStored() throws IOException {
+        try (var server = new ScriptedServer()
+                .answer("POST /api/v1/targets", 201, "{}")
+                .answer("GET /api/v1/targets/edge/import", 200, "{\"configuration\": {}}")
+                .answer("POST /api/v1/targets/edge/import", 200, "{\"changed\": false}")) {
+            CommandRun run = server.run(folder, "import edge --address a --model m/1.0.0 --observe-only");
+
+            assertThat(run.out()).contains("nothing is imported yet").doesNotContain("is stored");
+        }
+    }
+
+    @Test
+    void existingTargetIsRefusedBeforeAnyQuestion() throws IOException {
+        try (var server = new ScriptedServer().answer("GET /api/v1/targets/edge", 200, "{}")) {
+            CommandRun run = server.run(folder, "import edge --address a");
+
+            assertThat(run.err()).contains("exists already. 'trimtab import edge' imports it again");
+            assertThat(run.code()).isEqualTo(ExitCode.REFUSED);
+        }
+    }
+
+    @Test
     void importNamesTheNewTargetAndPrintsWarnings() throws IOException {
         try (var server = new ScriptedServer()) {
             server.answer("POST /api/v1/login", 200, "{\"token\": \"secret\", \"expires\": \"2026-11-21T10:00:00Z\"}")
@@ -107,7 +130,7 @@ class ImportCommandTest {
                     .answer(
                             "GET /api/v1/targets/edge/import",
                             200,
-                            "{\"deleted\": [\"/a\", \"/ab\"], \"foreign\": [{\"path\": \"/a\", \"rule\": \"attribute\", \"message\": \"deactivated\"}]}")
+                            "{\"configuration\": {\"b\": 1}, \"deleted\": [\"/a\", \"/ab\"], \"foreign\": [{\"path\": \"/a\", \"rule\": \"attribute\", \"message\": \"deactivated\"}]}")
                     .answer(
                             "POST /api/v1/targets/edge/import",
                             200,

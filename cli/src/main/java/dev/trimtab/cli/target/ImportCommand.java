@@ -152,12 +152,20 @@ public final class ImportCommand implements Callable<Integer> {
                 () -> new Lines()
                         .addAll(
                                 device.observes() && !change.changed()
-                                        ? List.of("its configuration is stored, and is imported again when it changes")
+                                        ? List.of(observed(found))
                                         : ChangeText.committed(change))
                         .addAll(left(found))
                         .toList());
         ChangeOutput.warn(terminal, answer);
         return new Imported(ExitCode.OK, change.transactionOr(0L));
+    }
+
+    /** The server may have imported an observed device before this command could. */
+    private static String observed(ImportPreviewDto found) {
+        return found.configuration().isEmpty()
+                ? "nothing is imported yet, since the device shows no configuration of this model."
+                        + " If it has some, check the login's rights, the profile and the model"
+                : "its configuration is stored, and is imported again when it changes";
     }
 
     private int show(JsonNode preview, ImportPreviewDto found) {

@@ -65,9 +65,8 @@ final class NewTarget {
     }
 
     void add() throws IOException, InterruptedException {
-        if ((options.model.get().isEmpty() || options.storesLogin()) && !name.matches("[a-z0-9][a-z0-9.-]{0,62}")) {
-            throw new WrongInputException(
-                    "a target has a name of up to 63 lower-case letters, digits, dots and hyphens");
+        if (options.model.get().isEmpty() || options.storesLogin()) {
+            requireFreeName();
         }
         List<OperationDto> login = options.storesLogin() ? List.of(login()) : List.of();
         String model = options.model.get();
@@ -98,6 +97,23 @@ final class NewTarget {
         added.push(new Added("target " + name, commit(ConnectionTrial.onEntry("delete", "target", name))));
         report.accept(Plain.line("target {} added", name)
                 + (options.model.get().isEmpty() ? "; it is observed, so nothing is written to the device" : ""));
+    }
+
+    /** Nobody should answer questions, or wait for a model, for a target that cannot be added. */
+    private void requireFreeName() {
+        if (!name.matches("[a-z0-9][a-z0-9.-]{0,62}")) {
+            throw new WrongInputException(
+                    "a target has a name of up to 63 lower-case letters, digits, dots and hyphens");
+        }
+        try {
+            var _ = Call.of(TargetsApi.GET_TARGET, name).json(api);
+        } catch (RefusedException _) {
+            return;
+        }
+        throw RefusedException.of(
+                409,
+                "the target " + name + " exists already. 'trimtab import " + name
+                        + "' imports it again, and 'trimtab targets " + name + "' shows its connection");
     }
 
     /** Asks for the pin first, and only then for the password. */

@@ -10,12 +10,16 @@ import dev.trimtab.client.WrongInputException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The options with which {@code import} adds its target first. */
 final class NewTargetOptions extends Arguments {
+    private static final Pattern WITH_PORT = Pattern.compile("([^:]+|\\[.+]):\\d+");
+
     private final Terminal terminal;
 
-    private final Supplier<String> address = option("--address HOST", "the device's address, for a new target");
+    private final Supplier<String> address =
+            option("--address HOST[:PORT]", "the device's address, for a new target");
     private final Supplier<Optional<Integer>> port =
             optionOf("--port PORT", "its port; 9339 when left out, or 830 with --netconf", Integer.class);
     private final Supplier<String> caller = option(
@@ -84,14 +88,20 @@ final class NewTargetOptions extends Arguments {
     }
 
     DeviceAddress device() {
-        return new DeviceAddress(
-                host(),
-                port.get().filter(number -> number != 0).orElse(null),
-                proxy.get().isEmpty() ? null : proxy.get());
+        DeviceAddress written = hasPort()
+                ? DeviceAddress.parse(address.get())
+                : new DeviceAddress(
+                        host(), port.get().filter(number -> number != 0).orElse(null), null);
+        return new DeviceAddress(written.host(), written.port(), proxy.get().isEmpty() ? written.proxy() : proxy.get());
+    }
+
+    private boolean hasPort() {
+        return WITH_PORT.matcher(address.get()).matches();
     }
 
     void check() {
         refuseIf(!caller.get().isEmpty() && !address.get().isEmpty(), "give one of --address and --call-home");
+        refuseIf(hasPort() && port.get().isPresent(), "give the port in one of --address and --port");
         refuseIf(
                 observes.get() && !addsTarget(),
                 "--observe-only is for a new target, and needs --address; 'targets observe' switches an existing one");
@@ -116,7 +126,7 @@ final class NewTargetOptions extends Arguments {
 
     ObjectNode connection() {
         ObjectNode connection = caller.get().isEmpty()
-                ? Json.object().put("address", address.get())
+                ? Json.object().put("address", device().host())
                 : Json.object().put("call-home", caller.get()).put("protocol", "netconf");
         if (netconf.get() && caller.get().isEmpty()) {
             connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);

@@ -40,7 +40,8 @@ record UnfitAnswer(
             return "Each value repeats the name of its node: set connection/wrap-values to true";
         }
         if (!encoding.lacksRoot() && foreign.stream().anyMatch(one -> isAmbiguous(one.path()))) {
-            return "It leaves out the module of a top node that several modules have: set connection/module-names to first";
+            return "It leaves out the module of a top node that several modules have: name the device's module in"
+                    + " 'models add --prefer', or, if it takes paths with modules, set connection/module-names to first";
         }
         if (foreign.stream().allMatch(one -> model.root().descendant(one.path()).isPresent())) {
             return "The values at " + names()

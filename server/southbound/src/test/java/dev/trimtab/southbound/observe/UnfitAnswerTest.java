@@ -31,7 +31,7 @@ class UnfitAnswerTest {
     @CsvSource(delimiter = '|', textBlock = """
         /port | {"openconfig-box:port":{"mtu":1}} | wrap-values to true
         /host | {"name":"a"}                      | module-names to first
-        /     | {"host":{"name":"a"}}             | module-names to first
+        /     | {"host":{"name":"a"}}             | models add --prefer
         /port | {"mtu":"wide"}                    | /port/mtu do not fit their types
         /     | {"native:system":{"name":"a"}}    | origin to openconfig
         """)
