@@ -265,7 +265,9 @@ class FirstImportTest {
         Path pins = Files.writeString(folder.resolve("pins"), "[127.0.0.1]:" + device.port() + " " + "ab".repeat(32));
         succeeds(run("noc\nsecret\n", "credentials set lab --ask username --ask password known_certificates=" + pins));
 
-        assertThat(imports("", "r1 --credentials lab").err()).contains("another certificate than the pinned one");
+        assertThat(imports("", "r1 --credentials lab").err()).contains(
+                "another certificate than the pinned one",
+                "credentials set lab --ask username --ask password --tls-host 127.0.0.1:" + device.port());
         assertThat(device.passwords()).isZero();
         String wrong = "{\"files\": {\"known_certificates\": \"router1 abc\"}}";
         assertThat(clients.rest("PUT", "/system/v1.0.x/system/system/credentials/credential/bad", wrong, "")
@@ -297,6 +299,9 @@ class FirstImportTest {
         assertThat(imports("", "r2 --credentials signed").err()).contains("a certificate for another name");
         assertThat(device.passwords()).isZero();
         succeeds(imports("", "r2 --credentials signed --set tls-name=router.example"));
+
+        String pin = "credentials set signed --ask username --ask password --tls-host 127.0.0.1:" + device.port();
+        assertThat(run("noc\nsecret\ny\n", pin).err()).contains("would lose ca.crt.", "nothing was stored");
     }
 
     @Test
@@ -408,7 +413,7 @@ class FirstImportTest {
                 .contains("Capabilities suggest --profile eos --set encoding=json", "target r2 removed again");
         assertThat(stored()).isEqualTo(before);
 
-        String plain = "import r2 --address 127.0.0.1 --port " + inside.port();
+        String plain = "import r2 --address 127.0.0.1:" + inside.port();
         assertThat(run("", plain).err()).contains("does not speak TLS", "--no-tls");
         succeeds(run("", plain + " --no-tls --model r1/1.0.0 --dry-run --set drift-interval=60 --set read-back=false"));
         assertThat(connection("r2").path("drift-interval").asInt()).isEqualTo(60);

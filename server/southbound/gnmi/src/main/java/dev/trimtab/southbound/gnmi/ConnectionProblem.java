@@ -1,8 +1,10 @@
 package dev.trimtab.southbound.gnmi;
 
+import com.google.common.net.HostAndPort;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.grpc.StatusReason;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -27,7 +29,7 @@ final class ConnectionProblem {
         }
         if (has(DeviceTrust.NotPinnedException.class, cause)) {
             return place + " shows another certificate than the pinned one;"
-                    + " if it was renewed, pin it with 'trimtab credentials set --tls-host'";
+                    + " if it was renewed, pin it with " + pinCommand(address, settings);
         }
         if (has(CertificateExpiredException.class, cause)) {
             return place + " has a certificate that has expired";
@@ -51,7 +53,21 @@ final class ConnectionProblem {
                             + settings.connectTimeout().toSeconds() + " s"
                     : place + " takes no connections: nothing listens there, or the network is in the way";
         }
+        if (has(Http2Exception.class, cause) && !settings.security().tls()) {
+            return place + " does not answer in gNMI without TLS; it may want TLS, or speak NETCONF";
+        }
+        if (String.valueOf(status.getDescription()).contains("while performing TLS negotiation")) {
+            return place + " closes the connection instead of a TLS handshake; it may speak NETCONF, or gNMI without TLS";
+        }
         return "no connection to " + place + ": " + StatusReason.of(status);
+    }
+
+    /** The command that pins the device's certificate, in quotes. */
+    private static String pinCommand(String address, ConnectionSettings settings) {
+        return "'trimtab credentials set " + settings.security().credentials()
+                + " --ask username --ask password --tls-host "
+                + (settings.proxy() == null ? "" : "via-" + settings.proxy() + "@")
+                + HostAndPort.fromParts(address, settings.port()) + "'";
     }
 
     private static boolean isTimeout(@Nullable Throwable cause) {

@@ -166,7 +166,8 @@ final class NetworkDialer implements Dialer {
         }
         if (!login.keys().isEmpty() && trusted.isEmpty()) {
             throw credentials.problem("a password or a token needs a ca.crt beside it, or a pin for this address:"
-                    + " it is sent to nobody else. 'trimtab credentials set --tls-host' pins a certificate");
+                    + " it is sent to nobody else. 'trimtab credentials set NAME --ask username --ask password"
+                    + " --tls-host HOST:PORT' pins a certificate");
         }
         return login;
     }

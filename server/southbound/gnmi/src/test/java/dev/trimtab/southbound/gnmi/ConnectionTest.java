@@ -27,6 +27,8 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -278,6 +280,21 @@ class ConnectionTest {
         await().untilAsserted(() -> assertThat(backend.problem()).contains("does not speak TLS"));
     }
 
+    @Test
+    void peerOfAnotherProtocolIsExplainedWithoutTheLibrarysTerms() {
+        Status garbled = Status.INTERNAL
+                .withDescription("http2 exception")
+                .withCause(new Http2Exception(Http2Error.PROTOCOL_ERROR));
+        Status closed = Status.UNAVAILABLE.withDescription(
+                "Connection closed while performing TLS negotiation\nChannel Pipeline: [SslHandler#0]");
+        ConnectionSettings plain = settings(List.of("a"), ConnectionSettings.Security.NONE);
+
+        assertThat(ConnectionProblem.of("a", plain, garbled)).contains("it may want TLS");
+        assertThat(ConnectionProblem.of("a", settings(List.of("a"), secured()), closed))
+                .contains("it may speak NETCONF")
+                .doesNotContain("Pipeline");
+    }
+
     private static ConnectionSettings.Security secured() {
         return new ConnectionSettings.Security(true, null, "lab");
     }
@@ -310,8 +327,14 @@ class ConnectionTest {
     }
 
     private void connect(List<String> addresses, ConnectionSettings.Security security) {
+        backend = new GnmiConnector(
+                        CredentialSource.below(folder), Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+                .connect(new TargetId("leaf"), settings(addresses, security), () -> {});
+    }
+
+    private ConnectionSettings settings(List<String> addresses, ConnectionSettings.Security security) {
         int port = device == null ? 1 : device.getPort();
-        var settings = new ConnectionSettings(
+        return new ConnectionSettings(
                 addresses,
                 port,
                 security,
@@ -322,8 +345,5 @@ class ConnectionTest {
                 ConnectionSettings.Messages.UNBOUNDED,
                 false,
                 null);
-        backend = new GnmiConnector(
-                        CredentialSource.below(folder), Proxies.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
-                .connect(new TargetId("leaf"), settings, () -> {});
     }
 }
