@@ -226,6 +226,13 @@ class DeviceProfilesTest {
         try (var device = new VendorDevice(Vendor.HOLO, model)) {
             connect(device.port(), profile(Vendor.HOLO));
             device.inside().refuse("no licence");
+            String dryRun = body("update", "/", value).replace('\'', '"');
+            assertThat(clients.rest("POST", "/api/v1/transactions?dry-run=true&compare=true", dryRun, "")
+                            .body()
+                            .toString()
+                            .contains(reason))
+                    .as("only the device knows its licences")
+                    .isEqualTo(!reason.equals("no licence"));
 
             Clients.Answer answer = change("update", "/", value);
 

@@ -259,6 +259,12 @@ public interface Backend extends AutoCloseable {
         return List.of();
     }
 
+    /** Why the server itself would not send a change to this device; empty if it would. May read the device, and has no side effects. */
+    default Optional<String> objection(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        return Optional.empty();
+    }
+
     /** A destructive effect at one system behind an adapter. */
     record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {}
 

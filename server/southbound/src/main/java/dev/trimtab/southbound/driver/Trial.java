@@ -17,8 +17,11 @@ import java.util.List;
 record Trial(BackendContext context, Backend backend) {
     /** @param change of a dry run; its edits build on the revision before its own */
     List<BackendPreview> of(TargetChange change, TargetSnapshot present, BackendChange operations) {
-        if (!backend.features().hasPreview() || operations.isEmpty()) {
+        if (operations.isEmpty()) {
             return List.of();
+        }
+        if (!backend.features().hasPreview()) {
+            return objection(operations);
         }
         SchemaNode root = present.model().root();
         if (root.hasReadableSecrets() && change.edits().stream().anyMatch(edit -> hidesSecret(edit, root))) {
@@ -51,6 +54,16 @@ record Trial(BackendContext context, Backend backend) {
                 && root.descendant(put.path())
                         .map(SchemaNode::hasReadableSecrets)
                         .orElse(true);
+    }
+
+    private List<BackendPreview> objection(BackendChange operations) {
+        try {
+            return backend.objection(operations).stream()
+                    .map(reason -> new BackendPreview(context.id().name(), "", BackendPreview.Outcome.REFUSED, reason))
+                    .toList();
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return unknown(String.valueOf(e.getMessage()));
+        }
     }
 
     private List<BackendPreview> unknown(String reason) {

@@ -193,6 +193,21 @@ final class GnmiBackend implements Backend {
         }
     }
 
+    @Override
+    public Optional<String> objection(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (!values.paths().has(DeviceProfile.Habit.SETS_LEAVES)) {
+            return Optional.empty();
+        }
+        LeafChange trees = LeafChange.of(this, values.model(), change);
+        try {
+            var _ = new LeafOperations(values.paths(), trees);
+            return Optional.empty();
+        } catch (BackendRefusedException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
     private void setLeaves(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
         var leaves = new LeafOperations(values.paths(), LeafChange.of(this, values.model(), change));
         sendUnlessEmpty(leaves.change(), change);

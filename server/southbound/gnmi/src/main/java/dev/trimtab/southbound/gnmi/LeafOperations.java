@@ -222,7 +222,7 @@ final class LeafOperations {
         if (list.orderedByUser() && paths.has(Habit.EVALUATES_BY_NAME) && isSorted(old) && !isSorted(next)) {
             throw new BackendRefusedException("the device evaluates " + list.path()
                     + " in the alphabetical order of the names, whatever order it is given. Choose names that sort in"
-                    + " the order that you want, such as 05, 10 and 20");
+                    + " the order that you want, such as 05, 10 and 20, and put a new entry at its place with --insert");
         }
     }
 
