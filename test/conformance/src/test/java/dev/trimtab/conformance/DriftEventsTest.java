@@ -85,6 +85,19 @@ class DriftEventsTest {
     }
 
     @Test
+    void firstConfigurationOfAnEmptyObservedDeviceHasItsAuthor() throws IOException {
+        device = new SimulatedDevice(
+                Vendor.STANDARD, Map.of("router", RouterTarget.yang()), Habit.NOTIFICATIONS, Habit.INTERLEAVE);
+        target = RouterTarget.add(
+                clients, device.credentials(device.port()), device.port(), ",'observe-only':true" + WEEKLY);
+        awaitState("\"drift-detection\":\"events\"", "it shows nothing");
+
+        rename("b");
+
+        target.awaitWords("/api/v1/transactions?target=" + target.name(), "observed at the device; " + ALICE);
+    }
+
+    @Test
     void correctionIsAtOnceOnlyOnRequest() throws IOException {
         manage("", Habit.NOTIFICATIONS, Habit.INTERLEAVE);
         rename("b");

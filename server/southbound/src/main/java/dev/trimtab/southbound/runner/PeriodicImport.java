@@ -13,7 +13,6 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Authors;
@@ -106,11 +105,10 @@ public final class PeriodicImport {
                             + stored.target() + " --adopt'";
         } else if (!edits.isEmpty() && commits) {
             try {
-                shown = commit(
-                                stored,
-                                found,
-                                stored.revision().equals(Revision.NONE) ? Authors.NONE : events.authorsOf(edits))
-                        .orElse(null);
+                Authors authors = events.authorsOf(edits);
+                // What a device has at its first import is nobody's change, unless an event says so.
+                boolean isFirst = authors.named().isEmpty() && Nodes.tops(stored).isEmpty();
+                shown = commit(stored, found, isFirst ? Authors.NONE : authors).orElse(null);
                 edits = List.of();
             } catch (FailureException e) {
                 problem =
