@@ -14,10 +14,12 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +125,7 @@ public final class Observation {
             while (backend.session() == now) {
                 List<Module> modules = modules(backend);
                 if (known != null && !modules.equals(known)) {
-                    compare(modules);
+                    compare(backend, modules);
                 }
                 known = modules;
                 Thread.sleep(MODULES_INTERVAL);
@@ -133,15 +135,15 @@ public final class Observation {
         }
     }
 
-    private void compare(List<Module> modules) {
-        report.modules(modules.isEmpty() ? List.of() : differences(model.modules(), modules));
+    private void compare(Backend backend, List<Module> modules) {
+        report.modules(modules.isEmpty() ? List.of() : differences(model, modules, backend.readsExactly()));
     }
 
     /** Compares the modules, and follows the systems of an adapter; false if the backend did not answer. */
     private boolean identify(Backend backend, long now) {
         try {
             List<Module> modules = modules(backend);
-            compare(modules);
+            compare(backend, modules);
             if (SystemsBehind.areToldWith(modules)) {
                 new ReportSubscription(
                                 backend,
@@ -170,15 +172,21 @@ public final class Observation {
         }
     }
 
-    /** One sentence for each module of the target's model that the backend lacks, or has in another version. */
-    static List<String> differences(List<ModuleInfo> wanted, List<Module> present) {
+    /**
+     * One sentence for each module of the target's model that the backend lacks, or has in another version.
+     *
+     * @param namesAll false for gNMI, whose Capabilities may leave out the modules that have only types and identities
+     */
+    static List<String> differences(LoadedModel model, List<Module> present, boolean namesAll) {
         Map<String, String> versions = new HashMap<>();
         present.forEach(module -> versions.put(module.name(), module.version()));
         List<String> differences = new ArrayList<>();
-        for (ModuleInfo module : wanted) {
+        for (ModuleInfo module : model.modules()) {
             String version = versions.get(module.name());
             if (version == null) {
-                differences.add(module.name() + ": the backend does not have it");
+                if (namesAll || !hasOnlyTypes(model, module)) {
+                    differences.add(module.name() + ": the backend does not have it");
+                }
             } else if (!version.isEmpty()
                     && !module.version().isEmpty()
                     && !version.equals(module.version())
@@ -187,6 +195,13 @@ public final class Observation {
             }
         }
         return differences;
+    }
+
+    private static boolean hasOnlyTypes(LoadedModel model, ModuleInfo module) {
+        return model.schema().findModules(module.name()).stream()
+                .allMatch(one -> Stream.of(
+                                one.getChildNodes(), one.getAugmentations(), one.getDeviations(), one.getRpcs())
+                        .allMatch(Collection::isEmpty));
     }
 
     /** Whether there is state at or below a node. */

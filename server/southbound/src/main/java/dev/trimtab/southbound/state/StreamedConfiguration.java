@@ -128,6 +128,6 @@ final class StreamedConfiguration {
     }
 
     void ended() {
-        watcher.listener().unavailable("the subscription has ended");
+        watcher.listener().unavailable("no subscription is open");
     }
 }

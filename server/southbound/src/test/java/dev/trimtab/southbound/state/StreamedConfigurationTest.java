@@ -39,6 +39,19 @@ class StreamedConfigurationTest implements ChangeListener {
     private String configuration = "{'name':'a','mtu':9000}";
 
     @Test
+    void capabilitiesMayLeaveOutAModuleWithoutNodes() {
+        LoadedModel model = LoadedModel.load(new ModelDescription(
+                new ModelId("m", "1.0.0"),
+                "",
+                List.of(
+                        new YangSource("a.yang", "module a { namespace urn:a; prefix a; container c; }", true),
+                        new YangSource("b.yang", "module b { namespace urn:b; prefix b; identity i; }", true))));
+
+        assertThat(Observation.differences(model, List.of(), false)).containsExactly("a: the backend does not have it");
+        assertThat(Observation.differences(model, List.of(), true)).hasSize(2);
+    }
+
+    @Test
     void onlyAValueThatDiffersFromTheLastOneIsAnEvent() {
         stream("{'name':'a','mtu':9000,'note':'of others','packets':1}");
         stream.synced();
