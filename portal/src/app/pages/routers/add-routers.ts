@@ -136,7 +136,7 @@ export class AddRouters {
     if (!list.added && !list.updated) return this.isFile() ? 'The file has nothing new.' : 'This router exists already.';
     if (list.targets.some(one => !one.connection['address'])) return 'Pick the column that has the addresses.';
     if (this.advice() && !this.built() && (!this.advice()?.model || this.modules().length))
-      return 'Download or upload the YANG, or choose a model.';
+      return `${this.advice()?.repositories.length ? 'Download or upload' : 'Upload'} the YANG, or choose a model.`;
     if (!this.hasNewLogin()) return '';
     if (!list.added)
       return username || password ? 'A new login is only for new routers. Clear it, and change the existing one under Credentials.' : '';
