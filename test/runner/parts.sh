@@ -14,7 +14,7 @@ define_part engine 'the model engine'
 define_part models 'generated and public models'
 define_part server 'the server and the command line, with Keycloak' keycloak
 define_part adapters 'the adapters, without a server'
-define_part netbox 'the NetBox adapter, with a real NetBox' netbox
+define_part netbox 'the NetBox adapter, plans and filters, with a real NetBox' netbox
 define_part boot 'network boot of machines in QEMU' qemu
 define_part routers 'verified changes at BIRD, in network namespaces' bird
 define_part product 'the server with its backends, Git, Prometheus and the Helm chart' prom-label-proxy
@@ -59,10 +59,13 @@ check_pods() {
 run_part() {
     local part=$1 module patterns=()
     case $part in
-        netbox) enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*' ;;
+        netbox)
+            enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*'
+            enqueue test_module 'netbox: server/features/links' server/features/links "$any_tests" RealNetBoxLinksTest
+            ;;
         boot) enqueue test_module boot test/fixtures "$any_tests" NetworkBootTest ;;
         routers) enqueue test_module routers test/fixtures "$any_tests" RealRoutersTest ;;
-        server) patterns=('!FiveStepsTest') ;;
+        server) patterns=('!FiveStepsTest' '!RealNetBoxLinksTest') ;;
         delivery-*) enqueue test_with_option "-Dtrimtab.check.only=${part#delivery-}" "$part" server/southbound "$any_tests" FiveStepsTest ;;
         product) patterns=('!dev.trimtab.fixtures.netbox.*' '!NetworkBootTest' '!RealRoutersTest') ;;
         clients) patterns=("${fault_tests[@]/#/!}" '!ClusterFaultsTest') ;;
