@@ -43,6 +43,7 @@ final class FollowedTargets {
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(false, false, Content.CONFIG, 0);
 
     private final LinkSettings.Filter filter;
+    private final Function<String, Optional<String>> distrust;
     private final Map<String, JsonNode> targets = new TreeMap<>();
     private final Set<String> guarded;
     private final Map<String, String> byAddress = new HashMap<>();
@@ -57,8 +58,9 @@ final class FollowedTargets {
     /** One thing to do for a device. A refusal has no operations, and its text is the cause. */
     record Step(String device, Way way, String text, List<Operation> operations) {}
 
-    private FollowedTargets(LinkSettings.Filter filter, TargetView system) {
+    private FollowedTargets(LinkSettings.Filter filter, TargetView system, Function<String, Optional<String>> distrust) {
         this.filter = filter;
+        this.distrust = distrust;
         var whole = new VisibleTarget(system, Visibility.ALL);
         Function<String, JsonNode> section =
                 name -> whole.find(Path.parse("/system/" + name), Content.CONFIG, false).stream()
@@ -66,11 +68,14 @@ final class FollowedTargets {
                         .map(match -> Json.read(whole.json(match, CONFIGURED)))
                         .orElseGet(Json::object);
         for (JsonNode target : section.apply("targets").path("target")) {
-            targets.put(target.path("name").asText(), target);
+            String name = target.path("name").asText();
+            JsonNode connection = target.path("connection");
+            int port = connection.path("port").asInt(LinkSettings.defaultPort(connection.path("protocol").asText()));
+            targets.put(name, target);
             if (label(target, OWNER).equals(filter.name())) {
-                byAddress.put(
-                        canonical(target.at("/connection/address").asText()),
-                        target.path("name").asText());
+                byAddress.put(address(target), name);
+            } else if (port == filter.portOrDefault() && !connection.has("proxy")) {
+                byAddress.putIfAbsent(address(target), name);
             }
         }
         List<JsonNode> rules =
@@ -80,8 +85,13 @@ final class FollowedTargets {
                 .collect(Collectors.toSet());
     }
 
-    static List<Step> steps(LinkSettings.Filter filter, TargetView system, List<JsonNode> answer) {
-        var plan = new FollowedTargets(filter, system);
+    /** Returns the steps. {@code distrust} says of an address why no target may get it. */
+    static List<Step> steps(
+            LinkSettings.Filter filter,
+            TargetView system,
+            List<JsonNode> answer,
+            Function<String, Optional<String>> distrust) {
+        var plan = new FollowedTargets(filter, system, distrust);
         Map<String, List<JsonNode>> devices = answer.stream()
                 .filter(filter::matches)
                 .collect(Collectors.groupingBy(
@@ -115,13 +125,13 @@ final class FollowedTargets {
                 .orElse("");
     }
 
+    private static String address(JsonNode target) {
+        return canonical(target.at("/connection/address").asText());
+    }
+
     private static String canonical(String address) {
         IpPrefix parsed = IpPrefix.parse(address);
         return parsed == null ? address : parsed.address();
-    }
-
-    private static Path entry(String name) {
-        return LinkSettings.TARGETS.child(new PathElement("target", Map.of("name", name)));
     }
 
     private void follow(String name, List<JsonNode> devices) {
@@ -154,7 +164,8 @@ final class FollowedTargets {
         }
         return Optional.ofNullable(byAddress.putIfAbsent(address, name))
                 .filter(other -> !other.equals(name))
-                .map(other -> "its address " + address + " is that of the target " + other);
+                .map(other -> "its address " + address + " is that of the target " + other)
+                .or(() -> target != null && address.equals(address(target)) ? Optional.empty() : distrust.apply(address));
     }
 
     private void add(String name, JsonNode device, String address) {
@@ -177,7 +188,7 @@ final class FollowedTargets {
                 name,
                 Way.COMMIT,
                 "add it at " + address + ", observed",
-                List.of(new Operation.Create(TargetId.SYSTEM, entry(name), value))));
+                List.of(new Operation.Create(TargetId.SYSTEM, LinkSettings.target(name), value))));
         update(name, target, device, address);
     }
 
@@ -189,7 +200,7 @@ final class FollowedTargets {
         Map<Way, Map<String, Operation>> changes = new TreeMap<>();
         for (String label : LABELS) {
             String value = slug(device, label);
-            Path path = entry(name).child(new PathElement("label", Map.of("name", label)));
+            Path path = LinkSettings.target(name).child(new PathElement("label", Map.of("name", label)));
             if (!value.equals(label(target, label))) {
                 changes.computeIfAbsent(guarded.contains(label) ? Way.REQUEST : Way.COMMIT, _ -> new LinkedHashMap<>())
                         .put(
@@ -204,8 +215,8 @@ final class FollowedTargets {
                                                         .toString()));
             }
         }
-        if (!address.equals(canonical(target.at("/connection/address").asText()))) {
-            Path path = entry(name).child("connection").child("address");
+        if (!address.equals(address(target))) {
+            Path path = LinkSettings.target(name).child("connection").child("address");
             changes.computeIfAbsent(Way.REQUEST, _ -> new LinkedHashMap<>())
                     .put("move it to " + address, Operation.Replace.ofJson(TargetId.SYSTEM, path, '"' + address + '"'));
         }
@@ -232,7 +243,7 @@ final class FollowedTargets {
                                     name,
                                     Way.REQUEST,
                                     "remove it",
-                                    List.of(new Operation.Delete(TargetId.SYSTEM, entry(name)))));
+                                    List.of(new Operation.Delete(TargetId.SYSTEM, LinkSettings.target(name)))));
         }
     }
 }

@@ -2,7 +2,9 @@ package dev.trimtab.feature.links;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Lists;
+import com.google.common.net.HostAndPort;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
@@ -31,6 +33,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.feature.links.FollowedTargets.Step;
 import dev.trimtab.feature.links.FollowedTargets.Way;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +44,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Polls NetBox for each filter, carries out the steps, and reports those that fail. Thread-safe. */
 final class Follower implements AlarmSource {
@@ -102,13 +107,13 @@ final class Follower implements AlarmSource {
         List<NetBoxStepDto> done = List.of();
         String problem = null;
         try {
-            requireTrust(filter);
+            Function<String, Optional<String>> distrust = distrust(filter);
             List<JsonNode> devices = netbox.devices(filter.netbox(), filter.query());
             if (!filters().contains(filter)) {
                 return;
             }
             done = carryOut(
-                    filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices));
+                    filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices, distrust));
             problem = devices.stream().anyMatch(filter::matches) ? null : "NetBox shows no device for this filter";
         } catch (Plan.UnreadException | CredentialsException e) {
             problem = e.getMessage();
@@ -120,15 +125,26 @@ final class Follower implements AlarmSource {
                         .withProblem(problem));
     }
 
-    /** Without its own CA, a connection would trust every public one, and so show the password to whoever has the address. */
-    private void requireTrust(LinkSettings.Filter filter) {
+    /** Says of an address why no device there could be trusted. Without a CA or a pin, TLS would fall back to the public CAs. */
+    private Function<String, Optional<String>> distrust(LinkSettings.Filter filter) {
         Credentials credentials = logins.named(filter.credentials());
-        if (filter.isNetconf()
-                ? !credentials.has("known_hosts")
-                : credentials.tls().trusted().isEmpty()) {
-            throw credentials.problem("they need the file " + (filter.isNetconf() ? "known_hosts" : "ca.crt")
-                    + ", which says whom to trust");
+        if (filter.isNetconf() && !credentials.has("known_hosts")) {
+            throw credentials.problem("they need the file known_hosts, which says whom to trust");
         }
+        if (filter.isNetconf() || !credentials.tls().trusted().isEmpty()) {
+            return _ -> Optional.empty();
+        }
+        var pins = new CertificatePins(credentials.text(CertificatePins.FILE));
+        // A write replaces all files of the credentials.
+        String files = Stream.of("username", "password", "token", "tls.crt", "tls.key")
+                .filter(credentials::has)
+                .map(file -> file.startsWith("tls.") ? " " + file + "=FILE" : " --ask " + file)
+                .collect(Collectors.joining());
+        int port = filter.portOrDefault();
+        return address -> pins.at(CertificatePins.place(address, port, null)).isEmpty()
+                ? Optional.of("its credentials have no ca.crt, and no pin for its address; pin it with 'trimtab credentials set "
+                        + filter.credentials() + files + " --tls-host " + HostAndPort.fromParts(address, port) + "'")
+                : Optional.empty();
     }
 
     private List<NetBoxStepDto> carryOut(LinkSettings.Filter filter, List<Step> steps) {
@@ -177,18 +193,22 @@ final class Follower implements AlarmSource {
         for (Step step : steps) {
             String comment = Finding.printable(
                     "Follow NetBox for " + step.device() + ": " + step.text(), ChangeRequests.COMMENT_MAX);
-            Optional<String> id = Optional.ofNullable(before.get(comment))
-                    .filter(known -> requests.status(known).isPresent());
+            Optional<String> id = Optional.ofNullable(before.get(comment));
+            Optional<Status> status = id.flatMap(requests::status);
+            if (status.equals(Optional.of(Status.REJECTED))) {
+                now.put(comment, id.orElseThrow());
+                done.add(new NetBoxStepDto(
+                                step.device(), "refused", "a person has rejected the request to " + step.text())
+                        .withRequest(id.orElseThrow()));
+                continue;
+            }
+            id = id.filter(_ -> status.filter(Status::isOpen).isPresent());
             try {
                 if (id.isEmpty() && !filter.dryRun() && open < REQUESTS_MAX) {
                     id = propose(command(filter, Source.PROPOSAL, List.of(step), comment));
                 }
                 id.ifPresent(made -> now.put(comment, made));
-                open += id.flatMap(requests::status)
-                                .filter(status -> status.isOpen())
-                                .isPresent()
-                        ? 1
-                        : 0;
+                open += id.isPresent() ? 1 : 0;
                 done.add(result(step, id.isPresent() ? "requested" : "would-request")
                         .withRequest(id.orElse(null)));
             } catch (FailureException e) {

@@ -16,6 +16,14 @@ record LinkSettings(List<Pairing> plans, List<Filter> filters) {
     static final Path PATH = Path.parse("/system/links");
     static final Path TARGETS = Path.parse("/system/targets");
 
+    static Path target(String name) {
+        return TARGETS.child(new PathElement("target", Map.of("name", name)));
+    }
+
+    static int defaultPort(String protocol) {
+        return protocol.equals("netconf") ? 830 : 9339;
+    }
+
     record NetBox(String url, String credentials, Duration interval) {}
 
     /** A plan, which is in a target or in NetBox, and the targets that are compared with it. */
@@ -61,7 +69,7 @@ record LinkSettings(List<Pairing> plans, List<Filter> filters) {
         }
 
         int portOrDefault() {
-            return Objects.requireNonNullElse(port, isNetconf() ? 830 : 9339);
+            return Objects.requireNonNullElse(port, defaultPort(protocol));
         }
 
         /** Slugs have no character that a query would have to escape. */

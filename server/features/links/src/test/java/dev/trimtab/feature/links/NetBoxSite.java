@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -109,18 +110,26 @@ final class NetBoxSite implements AutoCloseable {
     /** No target is connected to: the fixture has no backends. */
     void checkFilter() {
         Map<String, Long> ids = new HashMap<>();
-        List<String> names = List.of("r1", "r2", "r3", "mine", "Bad Name");
+        List<String> names = List.of("r1", "r2", "r3", "mine", "Bad Name", "twin");
         for (String name : names) {
             ids.put(name, device(name));
             address(Objects.requireNonNull(ids.get(name)), "127.0.1." + (names.indexOf(name) + 1));
         }
         address(device("outside"), "127.0.2.1");
         lab.target("mine", "open", "own");
-        lab.credentials.put("routers", Credentials.of("routers", Map.of("username", "u", "password", "p")));
+        ok(lab.rest.patch(TARGET.formatted("mine"), "{'connection': {'address': '127.0.1.6', 'port': 830}}"));
+        String pin = "[127.0.1.1]:9339 " + "ab".repeat(32);
+        lab.credentials.put(
+                "routers",
+                Credentials.of("routers", Map.of("username", "u", "password", "p", CertificatePins.FILE, pin)));
         filter("""
                 'netbox': %s, 'site': ['n'], 'model': 'open', 'version': '1.0.0', 'credentials': 'routers', 'network': ['127.0.1.0/24'],
                 'dry-run': true""".formatted(server.formatted("netbox")));
-        assertThat(poll()).singleElement().asString().contains("they need the file ca.crt");
+        assertThat(poll())
+                .contains(
+                        "r1 would-commit: add it at 127.0.1.1, observed",
+                        "r2 refused: its credentials have no ca.crt, and no pin for its address; pin it with "
+                                + "'trimtab credentials set routers --ask username --ask password --tls-host 127.0.1.2:9339'");
         filter("'protocol': 'netconf'");
         assertThat(poll()).singleElement().asString().contains("they need the file known_hosts");
 
@@ -131,6 +140,7 @@ final class NetBoxSite implements AutoCloseable {
                 .contains(
                         "r1 would-commit: add it at 127.0.1.1, observed",
                         "mine refused: a target of this name was not added by this filter, and is left alone",
+                        "twin refused: its address 127.0.1.6 is that of the target mine",
                         "bad name refused: its name cannot be that of a target",
                         "outside refused: its address 127.0.2.1 is in none of the filter's networks");
         assertThat(lab.rest.get(TARGET.formatted("r1")).status()).isEqualTo(404);
@@ -169,6 +179,14 @@ final class NetBoxSite implements AutoCloseable {
                 .id();
         ok(lab.rest.post("/api/v1/change-requests/" + move + "/commit", "{}"));
         assertThat(target("r1")).contains("127.0.1.9");
+        String removal = waiting.stream()
+                .filter(one -> one.comment().contains("remove it"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        ok(lab.rest.post("/api/v1/change-requests/" + removal + "/reject", "{'comment': 'It is only being repaired.'}"));
+        assertThat(poll()).contains("r3 refused: a person has rejected the request to remove it");
+        assertThat(lab.rest.platform.changeRequests().waiting()).hasSize(1);
 
         filter("'status': ['failed']");
         assertThat(poll())
