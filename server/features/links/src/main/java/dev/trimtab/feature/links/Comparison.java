@@ -162,24 +162,35 @@ final class Comparison {
         List<Link> seen = Stream.concat(atA.stream(), atB.stream()).toList();
         Function<Verdict, Function<String, Outcome>> as =
                 verdict -> text -> new Outcome(Kind.CABLE, verdict, text, cable.awaitsBuilding(), List.of(a, b), seen);
-        if (atA.stream().anyMatch(link -> is(link.b(), cable.b()))) {
-            return as.apply(Verdict.AS_PLANNED).apply(a + " leads to " + b + ".");
-        }
         String should = a + " should lead to " + b;
-        Optional<Link> elsewhere = Stream.concat(
-                        atA.stream().filter(link -> isSurelyNot(link.b(), cable.b())),
-                        atB.stream().filter(link -> isSurelyNot(link.b(), cable.a())))
-                .findFirst();
-        if (elsewhere.isPresent()) {
-            Link link = elsewhere.get();
+        Function<String, Outcome> unknown = why -> as.apply(Verdict.UNKNOWN).apply(should + ", and " + why + ".");
+        List<Link> elsewhere = Stream.concat(
+                        atA.stream().filter(link -> !is(link.b(), cable.b()) && isSurelyNot(link.b(), cable.b())),
+                        atB.stream().filter(link -> !is(link.b(), cable.a()) && isSurelyNot(link.b(), cable.a())))
+                .toList();
+        if (atA.stream().anyMatch(link -> is(link.b(), cable.b()))) {
+            // The planned neighbour may be left over from before a device fell silent, or a cable was moved.
+            return Stream.concat(
+                            Stream.of(a, b).filter(Comparison::hasLldp).flatMap(end -> deafness(end).stream()),
+                            elsewhere.stream()
+                                    .filter(link -> link.b().isPortKnown())
+                                    .map(link -> link.a().text() + " also hears " + link.b().text()))
+                    .findFirst()
+                    .map(unknown)
+                    .orElseGet(() -> as.apply(Verdict.AS_PLANNED).apply(a + " leads to " + b + "."));
+        }
+        if (!elsewhere.isEmpty()) {
+            Link.End far = elsewhere.getFirst().b();
+            boolean isNamesake =
+                    far.device() == null && cable.ends().anyMatch(end -> !isDevice(far, end.unit()) && end.unit().isCalled(far.name()));
             return as.apply(Verdict.MISPLACED)
-                    .apply(should + ", but " + link.a().text() + " leads to "
-                            + link.b().text() + ".");
+                    .apply(should + ", but " + elsewhere.getFirst().a().text() + " leads to " + far.text()
+                            + (isNamesake ? ", which has another chassis ID (" + far.identity().chassis() + ")." : "."));
         }
         Optional<String> doubt = seen.isEmpty()
                 ? deafness(a).or(() -> deafness(b))
                 : Optional.of("the neighbour does not announce enough to tell");
-        return doubt.map(why -> as.apply(Verdict.UNKNOWN).apply(should + ", and " + why + "."))
+        return doubt.map(unknown)
                 .orElseGet(() -> as.apply(Verdict.MISSING).apply(should + ", but neither port has a neighbour."));
     }
 
@@ -192,6 +203,11 @@ final class Comparison {
         return seen.isPortKnown()
                 || heard == null
                 || !(Names.isMac(heard.portId()) || heard.portId().matches("\\d*"));
+    }
+
+    private static boolean hasLldp(Place place) {
+        Device device = place.device();
+        return device != null && !device.gap().equals(Device.NO_LLDP);
     }
 
     /** Says why a port would not report its neighbour; empty if it would. */

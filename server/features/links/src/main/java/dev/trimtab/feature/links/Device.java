@@ -16,6 +16,7 @@ record Device(
         Map<String, Port> ports,
         List<Neighbour> neighbours,
         String gap) {
+    static final String NO_LLDP = "its model has no LLDP";
 
     /** What a device calls itself in LLDP. The chassis ID is spelled by {@link Names#chassis}. */
     record Identity(String name, String chassis) {

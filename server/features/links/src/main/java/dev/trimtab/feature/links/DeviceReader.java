@@ -20,6 +20,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.hold.SerialNumbers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -203,7 +204,10 @@ final class DeviceReader {
                                 .toList()
                         : List.of(serial),
                 ports,
-                neighbours.stream().limit(NEIGHBOURS_MAX).toList(),
+                neighbours.stream()
+                        .limit(NEIGHBOURS_MAX)
+                        .sorted(Comparator.comparing(Device.Neighbour::localPort))
+                        .toList(),
                 gap(target, ports, neighbours.size()));
     }
 
@@ -269,7 +273,7 @@ final class DeviceReader {
         if (!mistakes.isEmpty()) {
             return mistakes.getFirst();
         } else if (layouts.isEmpty()) {
-            return "its model has no LLDP";
+            return Device.NO_LLDP;
         } else if (target.view().reported().isEmpty()) {
             return "it reports no state";
         } else if (neighbours > NEIGHBOURS_MAX) {

@@ -12,7 +12,9 @@ import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -80,6 +82,23 @@ final class Directory {
 
     synchronized DeviceReader reader(LoadedModel model) {
         return readers.computeIfAbsent(model, _ -> new DeviceReader(model, new Hints(kernel.reads()).of(model)));
+    }
+
+    /** Drops the state of a device that has stopped answering. Its subscription may still be open, and then keeps the last values. */
+    VisibleTarget fresh(VisibleTarget target) {
+        TargetSnapshot stored = target.view().snapshot();
+        var system = new VisibleTarget(kernel.targets().require(TargetId.SYSTEM), Visibility.ALL);
+        return hasState(system, stored.target(), "sync", "unreachable")
+                        || hasState(system, stored.target(), "cause", "no-answer")
+                ? new VisibleTarget(TargetView.of(stored), target.visibility())
+                : target;
+    }
+
+    /** Whether a leaf in the state of a target's backend has a value. */
+    static boolean hasState(VisibleTarget system, TargetId target, String leaf, String value) {
+        Path path = LinkSettings.target(target.value()).child("state").child(leaf);
+        return system.find(path, Content.STATE, false).stream()
+                .anyMatch(match -> match.node().body().equals(value));
     }
 
     /** Returns the targets that may be a neighbour. The caller compares them with it. */

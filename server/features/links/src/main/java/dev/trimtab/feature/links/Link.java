@@ -40,7 +40,7 @@ record Link(End a, End b) {
         }
 
         String text() {
-            return name() + " " + port;
+            return (name().isEmpty() ? "a nameless device at" : name()) + " " + port;
         }
     }
 

@@ -19,9 +19,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,10 +108,7 @@ final class MapResource {
     }
 
     private boolean hasDrifted(TargetId target) {
-        Path sync = Path.parse("/system/targets/target[name=" + target + "]/state/sync");
-        return system.stream()
-                .flatMap(one -> one.find(sync, Content.STATE, false).stream())
-                .anyMatch(match -> match.node().body().equals("drifted"));
+        return system.stream().anyMatch(one -> Directory.hasState(one, target, "sync", "drifted"));
     }
 
     LinkMapDto map() {

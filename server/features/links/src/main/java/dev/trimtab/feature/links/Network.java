@@ -24,7 +24,7 @@ final class Network {
 
     /** Returns empty for a target that is not there, or is hidden from the reader. */
     Optional<VisibleTarget> target(TargetId target) {
-        return reader.apply(target);
+        return reader.apply(target).map(directory::fresh);
     }
 
     private Optional<Device> device(TargetId target) {
@@ -43,8 +43,12 @@ final class Network {
         Map<Set<List<String>>, Link> links = new LinkedHashMap<>();
         for (Device device : some) {
             for (Device.Neighbour heard : device.neighbours()) {
-                var link = new Link(new Link.End(device, heard.localPort(), true, null), farEnd(device, heard));
-                links.putIfAbsent(link.key(), link);
+                Link.End far = farEnd(device, heard);
+                // A neighbour outlives its cable until its time runs out.
+                if (far.device() == null || !far.device().port(far.port()).isDown()) {
+                    var link = new Link(new Link.End(device, heard.localPort(), true, null), far);
+                    links.putIfAbsent(link.key(), link);
+                }
             }
         }
         return List.copyOf(links.values());

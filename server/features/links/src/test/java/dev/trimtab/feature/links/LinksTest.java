@@ -249,10 +249,57 @@ class LinksTest {
 
         lab.set("g-2", "/lldp/interfaces/interface/0/state", "{'enabled': true}");
         lab.set("g-2", "/lldp/state", "{'enabled': false}");
-        assertThat(lab.findings("g")).singleElement().asString().startsWith("unknown");
+        assertThat(lab.findings("g")).hasSize(2).allMatch(text -> text.startsWith("unknown"));
 
         lab.report("g-2", null);
-        assertThat(lab.findings("g")).hasSize(2).allMatch(text -> text.startsWith("unknown"));
+        assertThat(lab.findings("g")).hasSize(3).allMatch(text -> text.startsWith("unknown"));
+    }
+
+    @Test
+    void leftoverNeighbourDoesNotMakeACableAsPlanned() {
+        pair("j");
+        lab.switches("other", "other-1");
+        lab.hear("other-1", 1, "{'chassis-id': 'id-j-1', 'port-id': 'Et1'}");
+        lab.set("j-1", "/lldp/interfaces/interface/0/neighbors", """
+                {'neighbor': [{'id': '1', 'state': {'chassis-id': 'id-j-2', 'port-id': 'Et1'}},
+                              {'id': '2', 'state': {'chassis-id': 'id-other-1', 'port-id': 'Et1'}}]}""");
+        assertThat(lab.findings("j"))
+                .containsExactly(
+                        "unknown: j-1 Ethernet1 should lead to j-2 Ethernet1, and j-1 Ethernet1 also hears other-1 Ethernet1.");
+
+        lab.plug("j-1", 1, "j-2", 1);
+        lab.set("j-2", "/interfaces", "{'interface': [{'name': 'Ethernet1', 'oper-status': 'down'}]}");
+        assertThat(lab.findings("j")).singleElement().asString().startsWith("missing");
+
+        lab.set("j-2", "/interfaces", "{'interface': []}");
+        lab.set("j-2", "/lldp/state", "{'enabled': false}");
+        assertThat(lab.findings("j")).hasSize(2).allMatch(text -> text.startsWith("unknown"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k, not-verified, no-answer, 3", "l, unreachable, other, 3", "m, not-verified, not-shown, 0"})
+    void stateOfADeviceThatDoesNotAnswerIsNoEvidence(String site, String sync, String cause, int unknown) {
+        pair(site);
+
+        lab.report(
+                "system",
+                Lab.json("{'system': {'targets': {'target': [{'name': '%s-2', 'state': {'sync': '%s', 'cause': '%s'}}]}}}"
+                        .formatted(site, sync, cause)));
+
+        assertThat(lab.findings(site)).hasSize(unknown).allMatch(text -> text.startsWith("unknown"));
+    }
+
+    @Test
+    void findingTellsANeighbourFromTheTargetOfItsName() {
+        pair("o");
+        lab.unplug("o-2", 1);
+        lab.hear("o-1", 1, "{'system-name': 'o-2', 'chassis-id': 'spare', 'port-id': 'Ethernet1'}");
+        lab.hear("o-1", 3, "{'port-id': 'wan'}");
+
+        assertThat(lab.findings("o"))
+                .satisfiesExactly(
+                        text -> assertThat(text).endsWith("o-2 Ethernet1, which has another chassis ID (spare)."),
+                        text -> assertThat(text).contains("leads to a nameless device at wan"));
     }
 
     @Test
