@@ -16,7 +16,7 @@ const MAP = {
     ...[1, 2].map(number => device('leaf', number)),
     { ...device('leaf', 3), drifted: true },
     { ...device('leaf', 4), portsDown: 1 },
-    { id: '?1', name: '<b>camera</b>', managed: false, serials: [] },
+    { id: '?1', name: '<b>camera</b>', managed: false, serials: [], address: '192.0.2.7' },
   ],
   links: [
     link(1, 1, 2, 'misplaced'),
@@ -57,4 +57,6 @@ it('leads to two swapped cables with two clicks, and from there to their ports a
 
   await page.getByRole('link', { name: 'Table', exact: true }).click();
   await page.getByRole('row', { name: /spine-1 eth2.*leaf-1 eth1.*on another port/ }).waitFor();
+  await page.getByRole('link', { name: 'Add <b>camera</b>' }).click();
+  assert.equal(await page.getByPlaceholder('192.0.2.7 or host:port').inputValue(), '192.0.2.7');
 });

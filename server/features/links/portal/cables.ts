@@ -60,8 +60,13 @@ export function troubles(of: { alarms?: number; portsDown?: number; drifted?: bo
   if (of.alarms) all.push({ tone: 'bad', text: count(of.alarms, 'alarm') });
   if (of.portsDown) all.push({ tone: 'bad', text: `${count(of.portsDown, 'port')} down` });
   if (of.drifted) all.push({ tone: 'waiting', text: of.drifted === true ? 'drifted' : `${of.drifted} drifted` });
-  if (of.gap) all.push({ tone: 'neutral', text: 'no LLDP' });
+  if (of.gap) all.push({ tone: 'neutral', text: 'neighbours unknown' });
   return all;
+}
+
+/** Fills the form that adds a neighbour with what it has announced. */
+export function announced({ name, address }: Device) {
+  return { name: /^[a-z\d][a-z\d-]{0,62}(?=\.|$)/.exec(name.toLowerCase())?.[0], address };
 }
 
 export function subtitle(device: Device, site: string): string {

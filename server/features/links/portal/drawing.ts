@@ -1,6 +1,6 @@
 import { Component, computed, DestroyRef, ElementRef, inject, input, output, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { Cable, CABLES_DRAWN_MAX, subtitle, troubles, VERDICTS } from './cables';
+import { announced, Cable, CABLES_DRAWN_MAX, subtitle, troubles, VERDICTS } from './cables';
 import { arrange, tiersOf } from './layout';
 import type { Device } from './links-api';
 
@@ -25,6 +25,7 @@ import type { Device } from './links-api';
         [class.dense]="layout().isDense"
         [class.foreign]="!box.device.managed"
         [class.ticked]="ticked().has(box.id)"
+        [class.reached]="reached().has(box.id)"
         [attr.data-tone]="box.tone"
         [style.left.px]="box.left"
         [style.top.px]="box.top"
@@ -47,7 +48,7 @@ import type { Device } from './links-api';
           <small [title]="box.device.gap ?? box.note">{{ box.note }}</small>
         </div>
         @if (!box.device.managed && mayAdd()) {
-          <a class="small" routerLink="/add-routers" [attr.aria-label]="'Add ' + box.device.name">Add</a>
+          <a class="small" routerLink="/add-routers" [queryParams]="announced(box.device)" [attr.aria-label]="'Add ' + box.device.name">Add</a>
         }
       </div>
     }
@@ -65,6 +66,7 @@ export class MapDrawing {
   readonly opened = output<Cable>();
   readonly toggled = output<string>();
 
+  protected readonly announced = announced;
   protected readonly pointed = signal('');
   private readonly width = signal(1000);
   private readonly byId = computed(() => new Map(this.devices().map(device => [device.id, device])));
@@ -72,6 +74,11 @@ export class MapDrawing {
   protected readonly layout = computed(() => arrange(this.tiers(), this.cables(), this.width()));
   private readonly isCrowded = computed(() => this.cables().length > CABLES_DRAWN_MAX);
   protected readonly isDimmed = computed(() => !!this.pointed() || this.lit().size > 0);
+
+  /** In a crowd, cables pass behind other devices, so the devices at their ends stand out. */
+  protected readonly reached = computed(
+    () => new Set(this.cables().flatMap(cable => (this.isCrowded() && this.isTraced(cable) ? [cable.a.device, cable.b.device] : []))),
+  );
 
   protected readonly boxes = computed(() =>
     this.layout().boxes.map(box => {

@@ -8,7 +8,7 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { Cable, CABLES_DRAWN_MAX, cablesOf, count, differs, isAbout, siteName, subtitle, troubles, VERDICTS, wordOf } from './cables';
+import { announced, Cable, CABLES_DRAWN_MAX, cablesOf, count, differs, isAbout, siteName, subtitle, troubles, VERDICTS, wordOf } from './cables';
 import { MapDrawing } from './drawing';
 import { Check, LinksApi } from './links-api';
 
@@ -28,7 +28,7 @@ export class SiteMapView {
   readonly view = input<string>();
   readonly hasOthers = input.required<boolean>();
 
-  protected readonly words = { count, siteName, subtitle, troubles, wordOf };
+  protected readonly words = { announced, count, siteName, subtitle, troubles, wordOf };
   protected readonly drawnMax = CABLES_DRAWN_MAX;
   protected readonly rowsMax = ROWS_MAX;
   protected readonly reading = resource({

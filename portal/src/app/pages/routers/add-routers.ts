@@ -1,6 +1,6 @@
 import { Component, computed, inject, linkedSignal, resource, signal } from '@angular/core';
 import { debounce, form, FormField } from '@angular/forms/signals';
-import { RouterLink } from '@angular/router';
+import { ActivatedRoute, RouterLink } from '@angular/router';
 import { BuiltModel, DeviceAdvice, Devices } from '../../api/devices';
 import { Models } from '../../api/models';
 import { Problem } from '../../api/problem';
@@ -52,7 +52,8 @@ export class AddRouters {
   protected readonly settings = computed(() => Object.keys(this.schema.value()?.properties ?? {}));
   protected readonly profiles = computed(() => this.schema.value()?.properties?.['profile']?.enum ?? []);
 
-  protected readonly answers = signal({ ...FIRST_ANSWERS });
+  private readonly query = inject(ActivatedRoute).snapshot.queryParamMap;
+  protected readonly answers = signal({ ...FIRST_ANSWERS, address: this.query.get('address') ?? '', name: this.query.get('name') ?? '' });
   protected readonly fields = form(this.answers, path => {
     for (const typed of [path.address, path.name, path.sheet, path.port, path.others]) debounce(typed, TYPING_MS);
   });
