@@ -40,6 +40,7 @@ class GrammarTest {
             "--branch",
             "--commit",
             "--depth",
+            "--features",
             "--fingerprint",
             "--jar",
             "--limit",
