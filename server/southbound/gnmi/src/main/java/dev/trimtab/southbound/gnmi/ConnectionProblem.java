@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.gnmi;
 
-import com.google.common.net.HostAndPort;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.grpc.StatusReason;
 import io.grpc.Status;
@@ -9,8 +8,10 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionProblem {
     private ConnectionProblem() {}
 
-    static String of(String address, ConnectionSettings settings, Status status) {
+    /**
+     * The explanation.
+     *
+     * @param pinCommand the command that pins the backend's certificate; empty without credentials
+     */
+    static String of(String address, ConnectionSettings settings, Status status, String pinCommand) {
         String place = address + ", port " + settings.port();
         Throwable cause = status.getCause();
         if (has(UnknownHostException.class, cause)) {
@@ -29,14 +35,18 @@ final class ConnectionProblem {
         }
         if (has(DeviceTrust.NotPinnedException.class, cause)) {
             return place + " shows another certificate than the pinned one;"
-                    + " if it was renewed, pin it with " + pinCommand(address, settings);
+                    + " if it was renewed, pin it with " + pinCommand;
         }
         if (has(CertificateExpiredException.class, cause)) {
             return place + " has a certificate that has expired";
         }
-        if (has(CertPathBuilderException.class, cause)) {
+        if (has(CertificateNotYetValidException.class, cause)) {
+            return place + " has a certificate that is not valid yet";
+        }
+        if (has(CertPathBuilderException.class, cause) || has(CertPathValidatorException.class, cause)) {
             return place + " has a certificate that is signed by nobody whom this server trusts;"
-                    + " its authority belongs into the file ca.crt of connection/credentials, or pin it there";
+                    + " its authority belongs into the file ca.crt of connection/credentials, or pin it there"
+                    + (pinCommand.isEmpty() ? "" : " with " + pinCommand);
         }
         if (has(CertificateException.class, cause)) {
             return place + " has a certificate for another name; if that is meant to be, set connection/tls-name";
@@ -60,14 +70,6 @@ final class ConnectionProblem {
             return place + " closes the connection instead of a TLS handshake; it may speak NETCONF, or gNMI without TLS";
         }
         return "no connection to " + place + ": " + StatusReason.of(status);
-    }
-
-    /** The command that pins the device's certificate, in quotes. */
-    private static String pinCommand(String address, ConnectionSettings settings) {
-        return "'trimtab credentials set " + settings.security().credentials()
-                + " --ask username --ask password --tls-host "
-                + (settings.proxy() == null ? "" : "via-" + settings.proxy() + "@")
-                + HostAndPort.fromParts(address, settings.port()) + "'";
     }
 
     private static boolean isTimeout(@Nullable Throwable cause) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
+import com.google.common.net.HostAndPort;
 import dev.trimtab.connections.CertificatePins;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
@@ -30,6 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to one backend over the network, each with the credentials as they are at that moment. Thread-safe. */
@@ -124,8 +127,8 @@ final class NetworkDialer implements Dialer {
             String place = CertificatePins.place(address, settings.port(), settings.proxy());
             TlsContexts.Made tls = contexts.of(credentials, place);
             if (name != null) {
-                login(credentials, tls.trusted()); // says now what is wrong with the files
-                builder.intercept(new Login(source, name, place, tls.trusted(), giveUp));
+                login(credentials, address, tls.trusted()); // says now what is wrong with the files
+                builder.intercept(new Login(name, address, place, tls.trusted(), giveUp));
             }
             return builder.sslContext(tls.context());
         } catch (IllegalArgumentException | SSLException e) {
@@ -149,7 +152,7 @@ final class NetworkDialer implements Dialer {
      * The login that each call carries. Anyone who may configure targets chooses the address, so a secret goes only to a backend whose
      * certificate the same credentials pin, or their CA has signed.
      */
-    private static Metadata login(Credentials credentials, TlsContexts.Trusted trusted) {
+    private Metadata login(Credentials credentials, String address, TlsContexts.Trusted trusted) {
         String username = credentials.line("username");
         String password = credentials.line("password");
         String token = credentials.line("token");
@@ -166,33 +169,52 @@ final class NetworkDialer implements Dialer {
         }
         if (!login.keys().isEmpty() && trusted.isEmpty()) {
             throw credentials.problem("a password or a token needs a ca.crt beside it, or a pin for this address:"
-                    + " it is sent to nobody else. 'trimtab credentials set NAME --ask username --ask password"
-                    + " --tls-host HOST:PORT' pins a certificate");
+                    + " it is sent to nobody else. " + pinCommand(credentials, address) + " pins the certificate");
         }
         return login;
+    }
+
+    /** The command that pins the backend's certificate, in quotes. It names each file, since a write replaces all. */
+    private String pinCommand(Credentials credentials, String address) {
+        return "'trimtab credentials set " + credentials.name()
+                + Stream.of("username", "password", "token", "ca.crt", "tls.crt", "tls.key")
+                        .filter(credentials::has)
+                        .map(file -> file.contains(".") ? " " + file + "=FILE" : " --ask " + file)
+                        .collect(Collectors.joining())
+                + " --tls-host " + (settings.proxy() == null ? "" : "via-" + settings.proxy() + "@")
+                + HostAndPort.fromParts(address, settings.port()) + "'";
+    }
+
+    private String pinCommand(String address) {
+        String name = settings.security().credentials();
+        try {
+            return name == null ? "" : pinCommand(source.named(name), address);
+        } catch (CredentialsException _) {
+            return "'trimtab credentials set'";
+        }
     }
 
     @Override
     public String explain(String address, Status status) {
         return Optional.ofNullable(settings.proxy())
                 .flatMap(proxy -> proxies.problem(proxy, address, settings.port()))
-                .orElseGet(() -> ConnectionProblem.of(address, settings, status));
+                .orElseGet(() -> ConnectionProblem.of(address, settings, status, pinCommand(address)));
     }
 
     /**
      * Sends name and password, or the token, with each call. When the credentials have another CA certificate or pin than the backend was
      * checked against, it sends nothing and gives up the channel.
      */
-    private static final class Login extends CallCredentials implements ClientInterceptor {
-        private final CredentialSource source;
+    private final class Login extends CallCredentials implements ClientInterceptor {
         private final String name;
+        private final String address;
         private final String place;
         private final TlsContexts.Trusted trusted;
         private final Runnable giveUp;
 
-        Login(CredentialSource source, String name, String place, TlsContexts.Trusted trusted, Runnable giveUp) {
-            this.source = source;
+        Login(String name, String address, String place, TlsContexts.Trusted trusted, Runnable giveUp) {
             this.name = name;
+            this.address = address;
             this.place = place;
             this.trusted = trusted;
             this.giveUp = giveUp;
@@ -208,7 +230,7 @@ final class NetworkDialer implements Dialer {
             try {
                 Credentials now = source.named(name);
                 if (TlsContexts.Trusted.by(now, place).equals(trusted)) {
-                    applier.apply(login(now, trusted));
+                    applier.apply(login(now, address, trusted));
                 } else {
                     applier.fail(Status.UNAVAILABLE.withDescription(Dialer.NEW_AUTHORITY));
                     giveUp.run();

@@ -36,6 +36,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -217,6 +219,25 @@ class ConnectionTest {
     }
 
     @Test
+    void renewedCertificateOfTheSameSubjectIsNotBlamedOnItsName() {
+        Status renewed = Status.UNAVAILABLE.withCause(
+                new CertificateException(new CertPathValidatorException("signature check failed")));
+
+        assertThat(ConnectionProblem.of("a", settings(List.of("a"), secured()), renewed, "'pin'"))
+                .contains("signed by nobody", "with 'pin'");
+    }
+
+    @Test
+    void commandThatPinsNamesTheFilesOfTheCredentials() throws Exception {
+        credentials("token", "secret");
+
+        connect(List.of("127.0.0.1"), secured());
+
+        await().untilAsserted(() -> assertThat(backend.problem())
+                .contains("'trimtab credentials set lab --ask token --tls-host 127.0.0.1:1'"));
+    }
+
+    @Test
     void passwordGoesNowhereWithoutAnAuthorityBesideIt() throws Exception {
         credentials("username", "admin");
         credentials("password", "secret");
@@ -289,8 +310,8 @@ class ConnectionTest {
                 "Connection closed while performing TLS negotiation\nChannel Pipeline: [SslHandler#0]");
         ConnectionSettings plain = settings(List.of("a"), ConnectionSettings.Security.NONE);
 
-        assertThat(ConnectionProblem.of("a", plain, garbled)).contains("it may want TLS");
-        assertThat(ConnectionProblem.of("a", settings(List.of("a"), secured()), closed))
+        assertThat(ConnectionProblem.of("a", plain, garbled, "")).contains("it may want TLS");
+        assertThat(ConnectionProblem.of("a", settings(List.of("a"), secured()), closed, ""))
                 .contains("it may speak NETCONF")
                 .doesNotContain("Pipeline");
     }
