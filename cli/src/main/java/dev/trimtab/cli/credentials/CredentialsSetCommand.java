@@ -110,10 +110,12 @@ final class CredentialsSetCommand implements Callable<Integer> {
             var keys = new HostKeyEdit(storedKeys.read());
             var certificates = new CertificatePinEdit(storedCertificates.read());
             String before = keys.file() + certificates.file();
-            if (!(hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty())) {
-                checkDropped(api, files);
-            }
+            List<String> dropped =
+                    hosts.isEmpty() && tlsHosts.isEmpty() && forgotten.isEmpty() ? List.of() : dropped(api, files);
             editPins(api, keys, certificates, files);
+            if (!dropped.isEmpty()) {
+                terminal.err().println("files dropped: " + String.join(", ", dropped));
+            }
             int exit = output.make(
                     api,
                     Call.at(TargetsApi.REPLACE_DATA, "system", path).body(body).request(),
@@ -132,7 +134,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
     }
 
     /** Who changes one device's pin rarely means to drop the CA or the key that other devices need. */
-    private void checkDropped(ApiClient api, ObjectNode files) {
+    private List<String> dropped(ApiClient api, ObjectNode files) {
         List<String> dropped = CredentialsCommands.read(api, CredentialsCommands.path(name, ""))
                 .at("/state/file")
                 .valueStream()
@@ -140,15 +142,12 @@ final class CredentialsSetCommand implements Callable<Integer> {
                 .filter(file -> !files.has(file) && !file.equals(KNOWN_HOSTS) && !file.equals(CertificatePins.FILE))
                 .sorted()
                 .toList();
-        if (dropped.isEmpty()) {
-            return;
-        }
-        if (!tlsHosts.isEmpty()) {
+        if (!dropped.isEmpty() && !tlsHosts.isEmpty()) {
             throw new WrongInputException("the credentials " + name + " would lose " + String.join(", ", dropped)
                     + ". Give these files again, as FILE=PATH or with --ask, or first set the credentials without"
                     + " them and without --tls-host; nothing was stored");
         }
-        terminal.err().println("files dropped: " + String.join(", ", dropped));
+        return dropped;
     }
 
     private void editPins(ApiClient api, HostKeyEdit keys, CertificatePinEdit certificates, ObjectNode files)

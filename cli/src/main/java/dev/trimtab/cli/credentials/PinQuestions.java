@@ -56,7 +56,7 @@ public record PinQuestions(ApiClient api, Terminal terminal, List<String> finger
         ShownCertificateDto shown = outcome.certificate();
         if (shown == null) {
             throw RefusedException.of(
-                    409, outcome.message().replace("set connection/tls to false", "import it with --no-tls"));
+                    409, outcome.message().replace("set connection/tls to false", "import it with --no-tls, or set its target's connection/tls to false"));
         }
         List.of(
                         Plain.line("{} shows this certificate:", host),
@@ -68,16 +68,16 @@ public record PinQuestions(ApiClient api, Terminal terminal, List<String> finger
                         Plain.line("  expires      {}", shown.expires()),
                         Plain.line("  fingerprint  {}", shown.fingerprint()))
                 .forEach(terminal.err()::println);
-        boolean isAccepted = fingerprints.isEmpty()
-                ? terminal.agrees("Is it the device's?")
-                : fingerprints.stream()
-                        .flatMap(one -> CertificatePins.fingerprint(one).stream())
-                        .anyMatch(shown.fingerprint()::equals);
-        if (!isAccepted) {
-            throw new WrongInputException((fingerprints.isEmpty()
-                            ? "the certificate was not accepted; a script accepts it with --fingerprint"
-                            : "the certificate has another fingerprint than --fingerprint")
-                    + "; no password was sent, and nothing was stored");
+        String harmless = "; no password was sent, and nothing was stored";
+        if (fingerprints.isEmpty()) {
+            if (!terminal.agrees("Is it the device's?")) {
+                throw RefusedException.of(
+                        409, "the certificate was not accepted; a script accepts it with --fingerprint" + harmless);
+            }
+        } else if (fingerprints.stream()
+                .flatMap(one -> CertificatePins.fingerprint(one).stream())
+                .noneMatch(shown.fingerprint()::equals)) {
+            throw new WrongInputException("the certificate has another fingerprint than --fingerprint" + harmless);
         }
         return shown.pin();
     }

@@ -219,7 +219,9 @@ class FirstImportTest {
     void nothingIsSentStoredOrDownloadedWithoutConsent() {
         int requests = forge.requests.get();
 
-        assertThat(imports("secret\n", "r1 --username noc").err()).contains(device.fingerprint(), "was not accepted");
+        var declined = imports("secret\n", "r1 --username noc");
+        assertThat(declined.err()).contains(device.fingerprint(), "was not accepted");
+        assertThat(declined.exit()).isEqualTo(1);
         assertThat(imports("secret\n", "r1 --username noc --fingerprint " + "ab".repeat(32))
                         .err())
                 .contains("another fingerprint");
