@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.target.catalog.ModelBounds;
 import dev.trimtab.southbound.netconf.library.ModelDownload;
+import dev.trimtab.southbound.netconf.profile.Profiles;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,19 @@ class ModelDownloadTest {
         assertThat(found.at("/model/quirk")).hasToString("[\"lenient\"]");
         assertThat(found.path("warnings")).hasToString("[\"the device implements no module gone\"]");
         assertThat(large.operations()).filteredOn("get-schema"::equals).hasSize(5);
+    }
+
+    @Test
+    void netconfdIsNotAskedForTheModuleOfTheProtocol() throws Exception {
+        var netconfd = new ScriptedDevice("base:1.0", "x?module=yuma-a")
+                .answers("<data>module yuma-a { import ietf-netconf { prefix nc; } }</data>");
+        var session = netconfd.open();
+        session.begin(Profiles.choose("netconfd", List.of()));
+
+        JsonNode found = new ModelDownload(session, ModelBounds.DEFAULT).fetch(Set.of(), false);
+
+        assertThat(found.findValuesAsText("file-name")).containsExactly("ietf-netconf@2011-06-01.yang", "yuma-a.yang");
+        assertThat(netconfd.operations()).filteredOn("get-schema"::equals).hasSize(1);
     }
 
     @Test

@@ -201,8 +201,11 @@ public final class ModelDownload {
 
     /** Each revision that the device lists, or else the one that it gives. */
     private List<ModuleLinks> download(String name) throws IOException {
-        if (!session.profile().givesSchema(name)) {
-            return List.of();
+        Optional<String> standIn = session.profile().standIn(name);
+        if (standIn.isPresent()) {
+            var source = new Source(DeviceModule.named(name, true), standIn.get(), new ModuleLinks(standIn.get()));
+            sources.put(source.fileName(), source);
+            return List.of(source.links());
         }
         List<ModuleLinks> found = new ArrayList<>();
         Set<String> revisions = new HashSet<>();

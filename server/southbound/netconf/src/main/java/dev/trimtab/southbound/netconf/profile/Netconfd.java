@@ -10,6 +10,20 @@ import java.util.Optional;
 /** The server of yuma123. Seen at version 2.13. */
 final class Netconfd implements Profile {
     private static final Duration AFTER_HELLO = Duration.ofMillis(100);
+    private static final String IETF_NETCONF = """
+        module ietf-netconf {
+          namespace "urn:ietf:params:xml:ns:netconf:base:1.0";
+          prefix nc;
+          description "The parts of RFC 6241's module to which other modules refer.";
+          revision 2011-06-01;
+          typedef session-id-type { type uint32 { range "1..max"; } }
+          typedef session-id-or-zero-type { type uint32; }
+          typedef edit-operation-type { type enumeration { enum merge; enum replace; enum create; enum delete; enum remove; } }
+          rpc get { input { anyxml filter; } }
+          rpc get-config { input { anyxml filter; } }
+          rpc copy-config { input { container target; } }
+        }
+        """;
 
     @Override
     public String name() {
@@ -47,8 +61,8 @@ final class Netconfd implements Profile {
 
     /** Asking for this one corrupts its memory. */
     @Override
-    public boolean givesSchema(String module) {
-        return !module.equals("ietf-netconf");
+    public Optional<String> standIn(String module) {
+        return module.equals("ietf-netconf") ? Optional.of(IETF_NETCONF) : Optional.empty();
     }
 
     /**

@@ -66,9 +66,9 @@ public interface Profile {
         session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
     }
 
-    /** Whether the device may be asked for the text of a module. */
-    default boolean givesSchema(String module) {
-        return true;
+    /** The text that stands in for a module for which the device must not be asked. */
+    default Optional<String> standIn(String module) {
+        return Optional.empty();
     }
 
     // The edit
