@@ -51,7 +51,8 @@ record UnfitAnswer(
         boolean mayWantOrigin = !hasOrigin
                 && model.modules().stream().anyMatch(module -> module.name().startsWith("openconfig-"));
         return "It has " + names() + ": set the target's model to one with these nodes"
-                + (mayWantOrigin ? ", or connection/origin to openconfig if they are the device's native ones" : "");
+                + (mayWantOrigin ? ", or connection/origin to openconfig if they are the device's native ones" : "")
+                + ". A device that has nothing of this model yet needs no import: 'trimtab targets add' adds its target";
     }
 
     private static boolean isWrapped(Reading reading) {

@@ -34,6 +34,7 @@ class UnfitAnswerTest {
         /     | {"host":{"name":"a"}}             | models add --prefer
         /port | {"mtu":"wide"}                    | /port/mtu do not fit their types
         /     | {"native:system":{"name":"a"}}    | origin to openconfig
+        /     | {"native:system":{"name":"a"}}    | trimtab targets add
         """)
     void namesTheSettingThatFits(String path, String json, String advice) {
         var readings = List.of(
