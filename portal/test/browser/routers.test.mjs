@@ -237,6 +237,18 @@ it('pins the certificate of a gNMI router, builds its model, and repeats a faile
     await portal.request('DELETE', path);
 });
 
+it("chooses gNMI for gnmic's targets, and lets the person choose otherwise", async () => {
+  const page = await portal.signedIn('add-routers');
+  await page.getByLabel('A device list').check();
+  await page
+    .getByLabel('CSV or XLSX file')
+    .setInputFiles({ name: 'gnmic.yaml', mimeType: 'text/yaml', buffer: Buffer.from('targets:\n  far: {address: "127.0.0.1:1"}\n') });
+  await page.getByRole('radio', { name: 'gNMI', exact: true, checked: true }).waitFor();
+  await page.getByRole('radio', { name: 'NETCONF' }).check();
+  await page.getByText('you chose the protocol for all rows').waitFor();
+  assert.equal(await page.getByRole('radio', { name: 'NETCONF' }).isChecked(), true);
+});
+
 it('refuses a new login for a list that only updates targets', async () => {
   const page = await portal.signedIn('add-routers');
   await page.getByLabel('A device list').check();

@@ -1,4 +1,4 @@
-import { Component, computed, inject, linkedSignal, resource, signal } from '@angular/core';
+import { Component, computed, effect, inject, linkedSignal, resource, signal } from '@angular/core';
 import { debounce, form, FormField } from '@angular/forms/signals';
 import { ActivatedRoute, RouterLink } from '@angular/router';
 import { BuiltModel, DeviceAdvice, Devices } from '../../api/devices';
@@ -152,6 +152,21 @@ export class AddRouters {
     if (!count && this.list()?.updated) return 'Update';
     return count > 1 ? `Add ${count} routers` : 'Add router';
   });
+
+  /** The file that has had its say on the protocol. After that the choice is the person's. */
+  private consulted: File | undefined;
+
+  constructor() {
+    effect(() => {
+      const [file, list] = [this.file(), this.list()];
+      if (!this.isFile() || !list || this.preview.isLoading() || file === this.consulted) return;
+      this.consulted = file;
+      const column = list.columns.findIndex(one => one.heading === 'protocol');
+      const named = new Set(list.rows.map(row => row.cells[column]));
+      const other = this.answers().protocol === 'netconf' ? 'gnmi' : 'netconf';
+      if (named.size === 1 && named.has(other)) this.answers.update(answers => ({ ...answers, protocol: other }));
+    });
+  }
 
   protected async connect(): Promise<void> {
     await this.attempt.run(async () => {

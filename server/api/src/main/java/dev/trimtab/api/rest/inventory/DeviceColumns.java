@@ -77,7 +77,11 @@ final class DeviceColumns {
             if (meaning.isMapped() || field.equals(TargetFields.OBSERVE_ONLY)) {
                 return meaning;
             }
-            Optional<String> objection = defaults.containsKey(field)
+            JsonNode given = defaults.get(field);
+            if (given != null && sheet.values(column).allMatch(given.asText()::equals)) {
+                return new Meaning(TargetFields.IGNORE, 0);
+            }
+            Optional<String> objection = given != null
                     ? Optional.of("you chose the " + field + " for all rows")
                     : check.objection(field, column);
             objection.ifPresent(why -> sheet.note("The column '" + sheet.title(column) + "' is not read: " + why

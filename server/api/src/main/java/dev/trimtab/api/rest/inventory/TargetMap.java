@@ -96,7 +96,7 @@ final class TargetMap {
                 setting(settings, "name").orElseGet(() -> isNornir ? key : name(key)),
                 address.host(),
                 address.port().isEmpty() && !isNornir ? defaultPort : address.port(),
-                "",
+                isNornir ? "" : "gnmi",
                 groups));
     }
 

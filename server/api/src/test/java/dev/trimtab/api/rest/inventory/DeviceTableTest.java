@@ -86,9 +86,9 @@ final class DeviceTableTest {
         a:22 ansible_connection=ansible.netcommon.netconf           | a{address=a, port=22, protocol=netconf}
         all: +   children: +     nokia_srl: +       hosts: +         a: {ansible_host: '::1', ansible_password: !vault x} | a{address=::1, label:tag.nokia-srl=true}
         {"_meta": {"hostvars": {"a": {"ansible_host": "::1"}}}, "g": {"hosts": ["a"]}} | a{address=::1, label:tag.g=true}
-        port: 6030 + targets: +   127.0.0.1:1: +   Leaf: {address: a, tags: [x]} | 127.0.0.1{address=127.0.0.1, port=1} + leaf{address=a, label:tag.x=true, port=6030}
-        address: ['a:1', 'a:2'] + targets: {b: }                    | a-1{address=a, port=1} + a-2{address=a, port=2}
-        127.0.0.1: {name: a, insecure: true}                        | a{address=127.0.0.1, port=57400}
+        port: 6030 + targets: +   127.0.0.1:1: +   Leaf: {address: a, tags: [x]} | 127.0.0.1{address=127.0.0.1, port=1, protocol=gnmi} + leaf{address=a, label:tag.x=true, port=6030, protocol=gnmi}
+        address: ['a:1', 'a:2'] + targets: {b: }                    | a-1{address=a, port=1, protocol=gnmi} + a-2{address=a, port=2, protocol=gnmi}
+        127.0.0.1: {name: a, insecure: true}                        | a{address=127.0.0.1, port=57400, protocol=gnmi}
         --- + a: {hostname: 127.0.0.1, port: 22, groups: [g]}       | a{address=127.0.0.1, label:tag.g=true}
         [Devices] + Name,IP + a,127.0.0.1                           | a{address=127.0.0.1}
         Exported: today + Name,IP + a,127.0.0.1                     | a{address=127.0.0.1}
