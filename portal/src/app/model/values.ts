@@ -158,6 +158,11 @@ export function readable(text = ''): string {
     .replace(/(?<=\b(?:above|below) )\d+0000(?=$|[,;] )/g, bound => boundText(bound));
 }
 
+/** Makes a sentence of a clause. */
+export function sentence(clause: string): string {
+  return `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
+}
+
 /** A bound is stored as a decimal, and only a form knows its unit: 50000000.0 is 50M, as it was typed. */
 function boundText(text: string, unit?: string): string {
   const whole = text.replace(/\.0+$/, '');

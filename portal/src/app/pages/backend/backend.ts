@@ -9,6 +9,7 @@ import { Basket } from '../../api/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
 import { IDEAS, OBSERVING, POLICIES } from '../../model/ideas';
 import { child, formatPath } from '../../model/path';
+import { sentence } from '../../model/values';
 import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
@@ -60,7 +61,7 @@ const CONSEQUENCES: Record<string, string> = {
   imports: [ActionButtons, Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
   templateUrl: './backend.html',
   styles: `
-    .card, tt-problem { margin-top: 16px; }
+    .card, .remark, tt-problem { margin-top: 16px; }
     section:not(.tight) { display: grid; gap: 10px; }
     .bad { border-color: var(--bad); }
     .main { border-color: var(--accent); }
@@ -71,6 +72,7 @@ const CONSEQUENCES: Record<string, string> = {
   `,
 })
 export class BackendPage {
+  protected readonly sentence = sentence;
   private readonly api = inject(Targets);
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);

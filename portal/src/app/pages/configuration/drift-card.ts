@@ -2,6 +2,7 @@ import { Component, computed, inject, input, output } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Problem } from '../../api/problem';
 import { Target, Targets } from '../../api/targets';
+import { sentence } from '../../model/values';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { MessagePipe } from '../../ui/message-pipe';
@@ -17,6 +18,7 @@ import { DeviceDrift } from './device-drift';
   host: { class: 'card', role: 'region', 'aria-label': 'Drift' },
 })
 export class DriftCard {
+  protected readonly sentence = sentence;
   private readonly targets = inject(Targets);
   private readonly found = inject(DeviceDrift).drift;
   readonly device = input.required<Target>();
