@@ -112,7 +112,7 @@ components:
             required: [name]
             properties:
               name: {type: string}
-              problem: {type: string, description: Why the plan could not be read. It then has no checks.}
+              problem: {type: string, description: Why the plan is not compared. It then has no checks.}
         checks: {type: array, items: {$ref: '#/components/schemas/LinkCheck'}}
     LinkDevice:
       type: object

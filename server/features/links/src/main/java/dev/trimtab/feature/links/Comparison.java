@@ -190,8 +190,12 @@ final class Comparison {
         Optional<String> doubt = seen.isEmpty()
                 ? deafness(a).or(() -> deafness(b))
                 : Optional.of("the neighbour does not announce enough to tell");
-        return doubt.map(unknown)
-                .orElseGet(() -> as.apply(Verdict.MISSING).apply(should + ", but neither port has a neighbour."));
+        String lack = Stream.of(a, b)
+                .filter(Place::isDown)
+                .findFirst()
+                .map(end -> end + " is down")
+                .orElse("neither port has a neighbour");
+        return doubt.map(unknown).orElseGet(() -> as.apply(Verdict.MISSING).apply(should + ", but " + lack + "."));
     }
 
     /** A neighbour without a name, or with only a number for its port, may be the planned one. */

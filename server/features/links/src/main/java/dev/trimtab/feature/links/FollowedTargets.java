@@ -52,7 +52,9 @@ final class FollowedTargets {
     enum Way {
         COMMIT,
         REQUEST,
-        REFUSE
+        REFUSE,
+        /** The answer is partial, and says nothing of the device. Its target and its requests stay. */
+        KEEP
     }
 
     /** One thing to do for a device. A refusal has no operations, and its text is the cause. */
@@ -236,7 +238,7 @@ final class FollowedTargets {
                     gone.size() * 2 > own.size()
                             ? new Step(
                                     name,
-                                    Way.REFUSE,
+                                    Way.KEEP,
                                     "it stays, since NetBox's answer lacks most of the filter's targets",
                                     List.of())
                             : new Step(

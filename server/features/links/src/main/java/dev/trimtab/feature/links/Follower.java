@@ -30,6 +30,7 @@ import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.links.FollowedTargets.Step;
 import dev.trimtab.feature.links.FollowedTargets.Way;
 import dev.trimtab.model.TargetId;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -90,13 +92,10 @@ final class Follower implements AlarmSource {
     private void pollDue() {
         polls.keySet().retainAll(Set.copyOf(filters()));
         for (LinkSettings.Filter filter : filters()) {
-            Instant last = Optional.ofNullable(polls.get(filter))
-                    .map(NetBoxFilterDto::polled)
-                    .orElse(Instant.EPOCH);
-            if (Duration.between(last, kernel.clock().instant())
-                            .abs()
-                            .compareTo(filter.netbox().interval())
-                    >= 0) {
+            Optional<NetBoxFilterDto> last = Optional.ofNullable(polls.get(filter));
+            Instant polled = last.map(NetBoxFilterDto::polled).orElse(Instant.EPOCH);
+            boolean hasFailed = last.map(NetBoxFilterDto::problem).isPresent();
+            if (filter.netbox().isDue(polled, hasFailed, kernel.clock().instant())) {
                 poll(filter);
             }
         }
@@ -107,6 +106,7 @@ final class Follower implements AlarmSource {
         List<NetBoxStepDto> done = List.of();
         String problem = null;
         try {
+            requireModel(filter);
             Function<String, Optional<String>> distrust = distrust(filter);
             List<JsonNode> devices = netbox.devices(filter.netbox(), filter.query());
             if (!filters().contains(filter)) {
@@ -123,6 +123,14 @@ final class Follower implements AlarmSource {
                 new NetBoxFilterDto(filter.name(), filter.dryRun(), done)
                         .withPolled(kernel.clock().instant())
                         .withProblem(problem));
+    }
+
+    private void requireModel(LinkSettings.Filter filter) throws Plan.UnreadException {
+        if (Stream.concat(kernel.models().added().stream(), kernel.models().all().stream().map(ServedModel::id))
+                .noneMatch(id -> id.name().equals(filter.model()) && id.version().equals(filter.version()))) {
+            throw new Plan.UnreadException("there is no model " + filter.model() + " with the version "
+                    + filter.version() + "; 'trimtab models' lists them");
+        }
     }
 
     /** Says of an address why no device there could be trusted. Without a CA or a pin, TLS would fall back to the public CAs. */
@@ -152,8 +160,10 @@ final class Follower implements AlarmSource {
         List<NetBoxStepDto> done = new ArrayList<>();
         Lists.partition(byWay.getOrDefault(Way.COMMIT, List.of()), STEPS_AT_ONCE)
                 .forEach(some -> commit(filter, some, done));
-        request(filter, byWay.getOrDefault(Way.REQUEST, List.of()), done);
-        byWay.getOrDefault(Way.REFUSE, List.of()).forEach(step -> done.add(result(step, "refused")));
+        List<Step> kept = byWay.getOrDefault(Way.KEEP, List.of());
+        request(filter, byWay.getOrDefault(Way.REQUEST, List.of()), kept, done);
+        Stream.concat(byWay.getOrDefault(Way.REFUSE, List.of()).stream(), kept.stream())
+                .forEach(step -> done.add(result(step, "refused")));
         return done;
     }
 
@@ -186,13 +196,20 @@ final class Follower implements AlarmSource {
         }
     }
 
-    private void request(LinkSettings.Filter filter, List<Step> steps, List<NetBoxStepDto> done) {
+    /** Returns the beginning of the comments of a device's requests. No target's name has a colon. */
+    private static String subject(Step step) {
+        return "Follow NetBox for " + step.device() + ":";
+    }
+
+    private void request(LinkSettings.Filter filter, List<Step> steps, List<Step> kept, List<NetBoxStepDto> done) {
+        Set<String> subjects = kept.stream().map(Follower::subject).collect(Collectors.toSet());
+        Predicate<String> stays = comment -> subjects.contains(comment.substring(0, comment.indexOf(':') + 1));
         Map<String, String> before = requested.getOrDefault(filter.name(), Map.of());
-        Map<String, String> now = new HashMap<>();
+        Map<String, String> now = new HashMap<>(before);
+        now.keySet().removeIf(stays.negate());
         int open = 0;
         for (Step step : steps) {
-            String comment = Finding.printable(
-                    "Follow NetBox for " + step.device() + ": " + step.text(), ChangeRequests.COMMENT_MAX);
+            String comment = Finding.printable(subject(step) + " " + step.text(), ChangeRequests.COMMENT_MAX);
             Optional<String> id = Optional.ofNullable(before.get(comment));
             Optional<Status> status = id.flatMap(requests::status);
             if (status.equals(Optional.of(Status.REJECTED))) {
@@ -217,8 +234,9 @@ final class Follower implements AlarmSource {
         }
         if (!filter.dryRun()) {
             requested.put(filter.name(), now);
-            requests.withdrawAll(
-                    request -> request.author().equals(filter.author()) && !now.containsValue(request.id()));
+            requests.withdrawAll(request -> request.author().equals(filter.author())
+                    && !now.containsValue(request.id())
+                    && !stays.test(request.comment()));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,15 @@ record LinkSettings(List<Pairing> plans, List<Filter> filters) {
         return protocol.equals("netconf") ? 830 : 9339;
     }
 
-    record NetBox(String url, String credentials, Duration interval) {}
+    record NetBox(String url, String credentials, Duration interval) {
+        /** A failed reading is repeated sooner than a long interval would. */
+        private static final Duration RETRY = Duration.ofSeconds(30);
+
+        boolean isDue(Instant last, boolean hasFailed, Instant now) {
+            Duration age = Duration.between(last, now).abs();
+            return age.compareTo(interval) >= 0 || (hasFailed && age.compareTo(RETRY) >= 0);
+        }
+    }
 
     /** A plan, which is in a target or in NetBox, and the targets that are compared with it. */
     record Pairing(

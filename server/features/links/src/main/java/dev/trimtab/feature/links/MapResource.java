@@ -142,6 +142,7 @@ final class MapResource {
                 }
             }
         }
+        read.addAll(withoutTargets(site, read.isEmpty()));
         List<Link> links = network.links(devices);
         Map<String, LinkDeviceDto> shown = new LinkedHashMap<>();
         devices.forEach(device -> shown.put(device.target().value(), device(device)));
@@ -153,6 +154,17 @@ final class MapResource {
                                 .map(Outcome.Verdict::word)
                                 .orElse(null)));
         return new LinkMapDto(site, List.copyOf(shown.values()), cabled, read, checks);
+    }
+
+    /** A plan whose selector matches nothing may be meant for the site that it names, or for any that has no plan. */
+    private List<LinkPlanDto> withoutTargets(String site, boolean hasNoPlan) {
+        return plans.all().stream()
+                .filter(pairing -> hasNoPlan || pairing.site().equals(site))
+                .filter(pairing -> system.stream().anyMatch(one -> one.visibility().seesAllOf(pairing.entry())))
+                .filter(pairing -> directory.matching(pairing.selector()).isEmpty())
+                .map(pairing -> new LinkPlanDto(pairing.name())
+                        .withProblem("its selector " + pairing.selector() + " matches no target"))
+                .toList();
     }
 
     /** A link that is at the ends of two planned cables shows the verdict that needs somebody. */

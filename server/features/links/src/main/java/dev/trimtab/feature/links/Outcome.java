@@ -32,6 +32,10 @@ record Outcome(Kind kind, Verdict verdict, String text, boolean isPlanned, List<
 
     /** A port, or a whole device if that is empty. The device is null unless it is a target. */
     record Place(String name, @Nullable Device device, String port) {
+        boolean isDown() {
+            return device != null && device.port(port).isDown();
+        }
+
         @Override
         public String toString() {
             return (name + " " + port).strip();

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the plans that the settings name. Those in NetBox are read in the background, and kept only in memory. Thread-safe. */
 final class Plans {
-    /** A failed reading is repeated sooner than a long interval would. */
-    private static final Duration RETRY = Duration.ofSeconds(30);
-
     private final Kernel kernel;
     private final SystemSection<LinkSettings> settings;
     private final NetBoxReader netbox;
@@ -74,18 +71,14 @@ final class Plans {
         fromNetBox.keySet().retainAll(Set.copyOf(all()));
         for (LinkSettings.Pairing pairing : all()) {
             LinkSettings.NetBox server = pairing.netbox();
-            if (server != null && isDue(fromNetBox.get(pairing), server.interval())) {
+            if (server != null && isDue(fromNetBox.get(pairing), server)) {
                 fromNetBox.put(pairing, read(() -> netbox.plan(server, pairing.site())));
             }
         }
     }
 
-    private boolean isDue(@Nullable Reading last, Duration interval) {
-        if (last == null) {
-            return true;
-        }
-        Duration age = Duration.between(last.time(), kernel.clock().instant()).abs();
-        return age.compareTo(interval) >= 0 || (last.plan() == null && age.compareTo(RETRY) >= 0);
+    private boolean isDue(@Nullable Reading last, LinkSettings.NetBox server) {
+        return last == null || server.isDue(last.time(), last.plan() == null, kernel.clock().instant());
     }
 
     Controller controller() {

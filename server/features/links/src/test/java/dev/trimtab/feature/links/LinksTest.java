@@ -163,8 +163,11 @@ class LinksTest {
         pair("e");
         lab.switches("e", "umbrella");
         lab.plug("umbrella", 1, "e-1", 3);
+        ok(lab.rest.patch(
+                Lab.SETTINGS, "{'plan': [{'name': 'typo', 'selector': 'site=ee', 'site': 'e', 'target': 'plans'}]}"));
 
         JsonNode map = ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/links?site=e", ""));
+        ok(lab.rest.delete(Lab.SETTINGS + "/plan%5Bname=typo%5D"));
 
         assertThat(links(map)).containsExactly("umbrella Ethernet1 - ?e-1.example.org Et3");
         assertThat(map.path("plans")).isEmpty();
@@ -269,7 +272,8 @@ class LinksTest {
 
         lab.plug("j-1", 1, "j-2", 1);
         lab.set("j-2", "/interfaces", "{'interface': [{'name': 'Ethernet1', 'oper-status': 'down'}]}");
-        assertThat(lab.findings("j")).singleElement().asString().startsWith("missing");
+        assertThat(lab.findings("j"))
+                .containsExactly("missing: j-1 Ethernet1 should lead to j-2 Ethernet1, but j-2 Ethernet1 is down.");
 
         lab.set("j-2", "/interfaces", "{'interface': []}");
         lab.set("j-2", "/lldp/state", "{'enabled': false}");
@@ -344,6 +348,21 @@ class LinksTest {
 
         assertThat(answer.status()).isEqualTo(422);
         assertThat(answer.text()).contains(cause);
+    }
+
+    @Test
+    void selectorThatMatchesNothingIsNamedAtOnce() {
+        pair("p");
+        pair("q");
+        ok(lab.rest.patch(Lab.SETTINGS, "{'plan': [{'name': 'q', 'selector': 'site=qq'}]}"));
+
+        assertThat(lab.map("q").findValuesAsText("problem")).containsExactly("its selector site=qq matches no target");
+        assertThat(lab.findings("p")).as("another site can still be accepted").isEmpty();
+
+        ok(lab.rest.patch(Lab.SETTINGS, "{'plan': [{'name': 'q', 'site': 'p'}]}"));
+        assertThat(lab.map("q").findValuesAsText("problem")).as("it has no plan").hasSize(1);
+        assertThat(lab.map("p").findValuesAsText("problem")).as("the plan names it").hasSize(1);
+        ok(lab.rest.delete(Lab.SETTINGS + "/plan%5Bname=q%5D"));
     }
 
     @Test

@@ -130,7 +130,9 @@ final class NetBoxSite implements AutoCloseable {
                         "r1 would-commit: add it at 127.0.1.1, observed",
                         "r2 refused: its credentials have no ca.crt, and no pin for its address; pin it with "
                                 + "'trimtab credentials set routers --ask username --ask password --tls-host 127.0.1.2:9339'");
-        filter("'protocol': 'netconf'");
+        filter("'version': '9'");
+        assertThat(poll()).containsExactly("there is no model open with the version 9; 'trimtab models' lists them");
+        filter("'version': '1.0.0', 'protocol': 'netconf'");
         assertThat(poll()).singleElement().asString().contains("they need the file known_hosts");
 
         lab.credentials.put(
@@ -186,7 +188,8 @@ final class NetBoxSite implements AutoCloseable {
                 .id();
         ok(lab.rest.post("/api/v1/change-requests/" + removal + "/reject", "{'comment': 'It is only being repaired.'}"));
         assertThat(poll()).contains("r3 refused: a person has rejected the request to remove it");
-        assertThat(lab.rest.platform.changeRequests().waiting()).hasSize(1);
+        waiting = lab.rest.platform.changeRequests().waiting();
+        assertThat(waiting).hasSize(1);
 
         filter("'status': ['failed']");
         assertThat(poll())
@@ -195,6 +198,17 @@ final class NetBoxSite implements AutoCloseable {
         filter("'netbox': " + server.formatted("wrong"));
         assertThat(poll()).singleElement().asString().contains("does not accept the token");
         assertThat(target("r3")).contains("127.0.1.3");
+        assertThat(lab.rest.platform.changeRequests().waiting()).isEqualTo(waiting);
+        filter("'status': ['active'], 'netbox': " + server.formatted("netbox"));
+        assertThat(poll()).contains("r3 refused: a person has rejected the request to remove it");
+        assertThat(lab.rest.platform.changeRequests().waiting()).isEqualTo(waiting);
+
+        person.edit("dcim/devices/", Objects.requireNonNull(ids.get("r1")), "{'status': 'offline'}");
+        person.edit("dcim/devices/", Objects.requireNonNull(ids.get("r2")), "{'role': %d}", role);
+        poll();
+        assertThat(lab.rest.platform.changeRequests().waiting())
+                .as("a partial answer still speaks for the devices that it has")
+                .isEmpty();
         assertThat(ok(lab.rest.sendAs(RestFixture.basic("stranger"), "GET", "/api/v1/netbox-filters", ""))
                         .path("filters"))
                 .isEmpty();

@@ -40,7 +40,7 @@ final class LinkText {
             notes.addIf(map.plans().isEmpty(), "site '{}' has no plan that you may read", map.site());
             map.plans()
                     .forEach(plan -> notes.addIf(
-                            plan.problem() != null, "plan {} is not read: {}", plan.name(), plan.problem()));
+                            plan.problem() != null, "plan {} is not compared: {}", plan.name(), plan.problem()));
             map.checks()
                     .forEach(check -> notes.addIf(
                             !check.verdict().equals("as-planned"), "{}: {}", check.verdict(), check.text()));
