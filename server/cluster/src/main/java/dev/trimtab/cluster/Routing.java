@@ -27,7 +27,7 @@ public final class Routing {
 
     public record Remote(NodeAddress leader) implements Route {}
 
-    /** No leader is known, or this one is still starting its services. */
+    /** No leader is known or within reach, or this one is still starting its services. */
     public record None() implements Route {}
 
     /** A request waits for a leader at most {@code waitMax}. */
@@ -84,7 +84,9 @@ public final class Routing {
         return route;
     }
 
-    public void set(Route next, boolean ready) {
+    /** A leader that this node cannot reach counts as none. Requests on their way to it then end, and would otherwise wait for minutes. */
+    public void set(Route known, boolean ready) {
+        Route next = known instanceof Remote && stall == Stall.CUT_OFF ? new None() : known;
         isReady = ready;
         if (!next.equals(route)) {
             synchronized (this) {

@@ -44,6 +44,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         HANGING_DISK_OF_FOLLOWER,
         SLOW_DISKS,
         ONE_WAY_PARTITION,
+        FOLLOWER_CANNOT_FORWARD,
         KILL_DURING_SNAPSHOT,
         SERVICES_DO_NOT_START,
         SLOW_SUCCESSOR;
@@ -80,6 +81,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case HANGING_DISK_OF_FOLLOWER -> stalls.hangDisk(follower);
             case SLOW_DISKS -> stalls.slowDownAllDisks();
             case ONE_WAY_PARTITION -> stalls.partitionOneWay(leader, random.nextBoolean());
+            case FOLLOWER_CANNOT_FORWARD -> stalls.cutOffFollower(follower);
             case KILL_DURING_SNAPSHOT -> killDuringSnapshot(leader, follower);
             case SERVICES_DO_NOT_START -> stalls.blockServices(leader, follower);
             case SLOW_SUCCESSOR -> {

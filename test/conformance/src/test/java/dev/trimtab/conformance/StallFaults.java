@@ -66,6 +66,14 @@ record StallFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients l
         faulty.heal();
     }
 
+    /** The follower hears its leader, and what it forwards is lost. */
+    void cutOffFollower(int follower) throws Exception {
+        faulty.blockOneWay(follower, false);
+        assertThat(get(follower, "me").statusCode()).isEqualTo(503);
+        awaitHealth(follower, Stall.CUT_OFF);
+        faulty.heal();
+    }
+
     /** A new leader reads this file before it serves, and reading a pipe blocks. */
     void blockServices(int leader, int follower) throws Exception {
         awaitFirstDeadline(follower);
