@@ -73,7 +73,8 @@ describe('every page', () => {
     const found = {};
     for (const [path, ready] of Object.entries({ ...PAGES, 'new-workflow/tour': 'tt-input-field', [`workflows/${instance}`]: 'tt-drawing' })) {
       await page.goto(`${portal.url}/portal/${path}`);
-      await page.locator(`main ${ready ?? ':is(.card, form)'}`).first().waitFor({ timeout: 20_000 });
+      const shown = page.locator(`main ${ready ?? ':is(.card, form)'}`).first();
+      await shown.waitFor({ timeout: 20_000 }).catch(async () => assert.fail(`${path} shows: ${await page.locator('body').innerText()}`));
       for (const finding of await findings(page)) (found[finding] ??= []).push(path);
     }
     await portal.request('POST', `/api/v1/workflow-instances/${instance}/cancel`, { reason: 'seen' });
