@@ -36,7 +36,7 @@ const PAGES = {
   rollouts: undefined,
   workflows: undefined,
   loops: undefined,
-  map: 'tt-empty',
+  map: undefined,
   people: undefined,
   roles: 'tt-explain-card',
   audit: undefined,
