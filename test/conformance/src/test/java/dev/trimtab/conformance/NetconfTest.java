@@ -406,6 +406,7 @@ class NetconfTest {
                         + verify + "}"));
         String rollout = "/api/v1/rollouts/" + started.path("id").asText();
         await().until(() -> send("GET", rollout, "").at("/waiting/for").asText().contains("soak time"));
+        assertThat(other.read("running", "//power")).containsExactly("2"); // so that client has logged in
 
         device.acceptLogins(false);
         send("PATCH", policy, json("{'soak-time':0}"));
