@@ -48,7 +48,9 @@ import type { Device } from './links-api';
           <small [title]="box.device.gap ?? box.note">{{ box.note }}</small>
         </div>
         @if (!box.device.managed && mayAdd()) {
-          <a class="small" routerLink="/add-routers" [queryParams]="announced(box.device)" [attr.aria-label]="'Add ' + box.device.name">Add</a>
+          <a class="small" routerLink="/add-routers" [queryParams]="announced(box.device)" [attr.aria-label]="'Add ' + box.device.name"
+            >Add</a
+          >
         }
       </div>
     }

@@ -8,7 +8,20 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { announced, Cable, CABLES_DRAWN_MAX, cablesOf, count, differs, isAbout, siteName, subtitle, troubles, VERDICTS, wordOf } from './cables';
+import {
+  announced,
+  Cable,
+  CABLES_DRAWN_MAX,
+  cablesOf,
+  count,
+  differs,
+  isAbout,
+  siteName,
+  subtitle,
+  troubles,
+  VERDICTS,
+  wordOf,
+} from './cables';
 import { MapDrawing } from './drawing';
 import { Check, LinksApi } from './links-api';
 

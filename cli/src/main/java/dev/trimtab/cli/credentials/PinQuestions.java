@@ -56,7 +56,11 @@ public record PinQuestions(ApiClient api, Terminal terminal, List<String> finger
         ShownCertificateDto shown = outcome.certificate();
         if (shown == null) {
             throw RefusedException.of(
-                    409, outcome.message().replace("set connection/tls to false", "import it with --no-tls, or set its target's connection/tls to false"));
+                    409,
+                    outcome.message()
+                            .replace(
+                                    "set connection/tls to false",
+                                    "import it with --no-tls, or set its target's connection/tls to false"));
         }
         List.of(
                         Plain.line("{} shows this certificate:", host),

@@ -18,8 +18,7 @@ final class NewTargetOptions extends Arguments {
 
     private final Terminal terminal;
 
-    private final Supplier<String> address =
-            option("--address HOST[:PORT]", "the device's address, for a new target");
+    private final Supplier<String> address = option("--address HOST[:PORT]", "the device's address, for a new target");
     private final Supplier<Optional<Integer>> port =
             optionOf("--port PORT", "its port; 9339 when left out, or 830 with --netconf", Integer.class);
     private final Supplier<String> caller = option(

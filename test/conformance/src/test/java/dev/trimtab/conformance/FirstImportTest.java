@@ -267,9 +267,10 @@ class FirstImportTest {
         Path pins = Files.writeString(folder.resolve("pins"), "[127.0.0.1]:" + device.port() + " " + "ab".repeat(32));
         succeeds(run("noc\nsecret\n", "credentials set lab --ask username --ask password known_certificates=" + pins));
 
-        assertThat(imports("", "r1 --credentials lab").err()).contains(
-                "another certificate than the pinned one",
-                "credentials set lab --ask username --ask password --tls-host 127.0.0.1:" + device.port());
+        assertThat(imports("", "r1 --credentials lab").err())
+                .contains(
+                        "another certificate than the pinned one",
+                        "credentials set lab --ask username --ask password --tls-host 127.0.0.1:" + device.port());
         assertThat(device.passwords()).isZero();
         String wrong = "{\"files\": {\"known_certificates\": \"router1 abc\"}}";
         assertThat(clients.rest("PUT", "/system/v1.0.x/system/system/credentials/credential/bad", wrong, "")

@@ -107,7 +107,8 @@ public final class PeriodicImport {
             try {
                 Authors authors = events.authorsOf(edits);
                 // What a device has at its first import is nobody's change, unless an event says so.
-                boolean isFirst = authors.named().isEmpty() && Nodes.tops(stored).isEmpty();
+                boolean isFirst =
+                        authors.named().isEmpty() && Nodes.tops(stored).isEmpty();
                 shown = commit(stored, found, isFirst ? Authors.NONE : authors).orElse(null);
                 edits = List.of();
             } catch (FailureException e) {

@@ -174,18 +174,24 @@ final class Comparison {
                             Stream.of(a, b).filter(Comparison::hasLldp).flatMap(end -> deafness(end).stream()),
                             elsewhere.stream()
                                     .filter(link -> link.b().isPortKnown())
-                                    .map(link -> link.a().text() + " also hears " + link.b().text()))
+                                    .map(link -> link.a().text() + " also hears "
+                                            + link.b().text()))
                     .findFirst()
                     .map(unknown)
                     .orElseGet(() -> as.apply(Verdict.AS_PLANNED).apply(a + " leads to " + b + "."));
         }
         if (!elsewhere.isEmpty()) {
             Link.End far = elsewhere.getFirst().b();
-            boolean isNamesake =
-                    far.device() == null && cable.ends().anyMatch(end -> !isDevice(far, end.unit()) && end.unit().isCalled(far.name()));
+            boolean isNamesake = far.device() == null
+                    && cable.ends()
+                            .anyMatch(end ->
+                                    !isDevice(far, end.unit()) && end.unit().isCalled(far.name()));
             return as.apply(Verdict.MISPLACED)
                     .apply(should + ", but " + elsewhere.getFirst().a().text() + " leads to " + far.text()
-                            + (isNamesake ? ", which has another chassis ID (" + far.identity().chassis() + ")." : "."));
+                            + (isNamesake
+                                    ? ", which has another chassis ID ("
+                                            + far.identity().chassis() + ")."
+                                    : "."));
         }
         Optional<String> doubt = seen.isEmpty()
                 ? deafness(a).or(() -> deafness(b))

@@ -60,7 +60,8 @@ final class FollowedTargets {
     /** One thing to do for a device. A refusal has no operations, and its text is the cause. */
     record Step(String device, Way way, String text, List<Operation> operations) {}
 
-    private FollowedTargets(LinkSettings.Filter filter, TargetView system, Function<String, Optional<String>> distrust) {
+    private FollowedTargets(
+            LinkSettings.Filter filter, TargetView system, Function<String, Optional<String>> distrust) {
         this.filter = filter;
         this.distrust = distrust;
         var whole = new VisibleTarget(system, Visibility.ALL);
@@ -72,7 +73,9 @@ final class FollowedTargets {
         for (JsonNode target : section.apply("targets").path("target")) {
             String name = target.path("name").asText();
             JsonNode connection = target.path("connection");
-            int port = connection.path("port").asInt(LinkSettings.defaultPort(connection.path("protocol").asText()));
+            int port = connection
+                    .path("port")
+                    .asInt(LinkSettings.defaultPort(connection.path("protocol").asText()));
             targets.put(name, target);
             if (label(target, OWNER).equals(filter.name())) {
                 byAddress.put(address(target), name);
@@ -167,7 +170,8 @@ final class FollowedTargets {
         return Optional.ofNullable(byAddress.putIfAbsent(address, name))
                 .filter(other -> !other.equals(name))
                 .map(other -> "its address " + address + " is that of the target " + other)
-                .or(() -> target != null && address.equals(address(target)) ? Optional.empty() : distrust.apply(address));
+                .or(() ->
+                        target != null && address.equals(address(target)) ? Optional.empty() : distrust.apply(address));
     }
 
     private void add(String name, JsonNode device, String address) {

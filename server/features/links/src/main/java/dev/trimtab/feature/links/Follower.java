@@ -113,7 +113,8 @@ final class Follower implements AlarmSource {
                 return;
             }
             done = carryOut(
-                    filter, FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices, distrust));
+                    filter,
+                    FollowedTargets.steps(filter, kernel.targets().require(TargetId.SYSTEM), devices, distrust));
             problem = devices.stream().anyMatch(filter::matches) ? null : "NetBox shows no device for this filter";
         } catch (Plan.UnreadException | CredentialsException e) {
             problem = e.getMessage();
@@ -126,8 +127,11 @@ final class Follower implements AlarmSource {
     }
 
     private void requireModel(LinkSettings.Filter filter) throws Plan.UnreadException {
-        if (Stream.concat(kernel.models().added().stream(), kernel.models().all().stream().map(ServedModel::id))
-                .noneMatch(id -> id.name().equals(filter.model()) && id.version().equals(filter.version()))) {
+        if (Stream.concat(
+                        kernel.models().added().stream(),
+                        kernel.models().all().stream().map(ServedModel::id))
+                .noneMatch(
+                        id -> id.name().equals(filter.model()) && id.version().equals(filter.version()))) {
             throw new Plan.UnreadException("there is no model " + filter.model() + " with the version "
                     + filter.version() + "; 'trimtab models' lists them");
         }
@@ -150,8 +154,10 @@ final class Follower implements AlarmSource {
                 .collect(Collectors.joining());
         int port = filter.portOrDefault();
         return address -> pins.at(CertificatePins.place(address, port, null)).isEmpty()
-                ? Optional.of("its credentials have no ca.crt, and no pin for its address; pin it with 'trimtab credentials set "
-                        + filter.credentials() + files + " --tls-host " + HostAndPort.fromParts(address, port) + "'")
+                ? Optional.of(
+                        "its credentials have no ca.crt, and no pin for its address; pin it with 'trimtab credentials set "
+                                + filter.credentials() + files + " --tls-host " + HostAndPort.fromParts(address, port)
+                                + "'")
                 : Optional.empty();
     }
 

@@ -160,7 +160,8 @@ final class MapResource {
     private List<LinkPlanDto> withoutTargets(String site, boolean hasNoPlan) {
         return plans.all().stream()
                 .filter(pairing -> hasNoPlan || pairing.site().equals(site))
-                .filter(pairing -> system.stream().anyMatch(one -> one.visibility().seesAllOf(pairing.entry())))
+                .filter(pairing ->
+                        system.stream().anyMatch(one -> one.visibility().seesAllOf(pairing.entry())))
                 .filter(pairing -> directory.matching(pairing.selector()).isEmpty())
                 .map(pairing -> new LinkPlanDto(pairing.name())
                         .withProblem("its selector " + pairing.selector() + " matches no target"))

@@ -118,7 +118,7 @@ final class Network {
     }
 
     private static boolean is(Device device, Device.Identity heard) {
-        return heard.chassis().isEmpty() || device.identity().chassis().isEmpty()
+        return (heard.chassis().isEmpty() || device.identity().chassis().isEmpty())
                 ? Names.isSameHost(heard.name(), device.identity().name())
                         || Names.isSameHost(heard.name(), device.target().value())
                 : hasChassis(device, heard);

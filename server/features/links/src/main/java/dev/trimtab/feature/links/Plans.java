@@ -78,7 +78,8 @@ final class Plans {
     }
 
     private boolean isDue(@Nullable Reading last, LinkSettings.NetBox server) {
-        return last == null || server.isDue(last.time(), last.plan() == null, kernel.clock().instant());
+        return last == null
+                || server.isDue(last.time(), last.plan() == null, kernel.clock().instant());
     }
 
     Controller controller() {

@@ -287,8 +287,9 @@ class LinksTest {
 
         lab.report(
                 "system",
-                Lab.json("{'system': {'targets': {'target': [{'name': '%s-2', 'state': {'sync': '%s', 'cause': '%s'}}]}}}"
-                        .formatted(site, sync, cause)));
+                Lab.json(
+                        "{'system': {'targets': {'target': [{'name': '%s-2', 'state': {'sync': '%s', 'cause': '%s'}}]}}}"
+                                .formatted(site, sync, cause)));
 
         assertThat(lab.findings(site)).hasSize(unknown).allMatch(text -> text.startsWith("unknown"));
     }
@@ -360,8 +361,12 @@ class LinksTest {
         assertThat(lab.findings("p")).as("another site can still be accepted").isEmpty();
 
         ok(lab.rest.patch(Lab.SETTINGS, "{'plan': [{'name': 'q', 'site': 'p'}]}"));
-        assertThat(lab.map("q").findValuesAsText("problem")).as("it has no plan").hasSize(1);
-        assertThat(lab.map("p").findValuesAsText("problem")).as("the plan names it").hasSize(1);
+        assertThat(lab.map("q").findValuesAsText("problem"))
+                .as("it has no plan")
+                .hasSize(1);
+        assertThat(lab.map("p").findValuesAsText("problem"))
+                .as("the plan names it")
+                .hasSize(1);
         ok(lab.rest.delete(Lab.SETTINGS + "/plan%5Bname=q%5D"));
     }
 

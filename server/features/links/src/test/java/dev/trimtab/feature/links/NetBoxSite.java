@@ -186,7 +186,8 @@ final class NetBoxSite implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .id();
-        ok(lab.rest.post("/api/v1/change-requests/" + removal + "/reject", "{'comment': 'It is only being repaired.'}"));
+        ok(lab.rest.post(
+                "/api/v1/change-requests/" + removal + "/reject", "{'comment': 'It is only being repaired.'}"));
         assertThat(poll()).contains("r3 refused: a person has rejected the request to remove it");
         waiting = lab.rest.platform.changeRequests().waiting();
         assertThat(waiting).hasSize(1);

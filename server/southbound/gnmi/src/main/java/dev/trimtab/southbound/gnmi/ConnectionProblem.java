@@ -34,8 +34,8 @@ final class ConnectionProblem {
             return place + " does not speak TLS; if that is meant to be, set connection/tls to false";
         }
         if (has(DeviceTrust.NotPinnedException.class, cause)) {
-            return place + " shows another certificate than the pinned one;"
-                    + " if it was renewed, pin it with " + pinCommand;
+            return place + " shows another certificate than the pinned one;" + " if it was renewed, pin it with "
+                    + pinCommand;
         }
         if (has(CertificateExpiredException.class, cause)) {
             return place + " has a certificate that has expired";
@@ -67,7 +67,8 @@ final class ConnectionProblem {
             return place + " does not answer in gNMI without TLS; it may want TLS, or speak NETCONF";
         }
         if (String.valueOf(status.getDescription()).contains("while performing TLS negotiation")) {
-            return place + " closes the connection instead of a TLS handshake; it may speak NETCONF, or gNMI without TLS";
+            return place
+                    + " closes the connection instead of a TLS handshake; it may speak NETCONF, or gNMI without TLS";
         }
         return "no connection to " + place + ": " + StatusReason.of(status);
     }

@@ -220,9 +220,10 @@ final class LeafOperations {
     /** A read would show the order, and the device would not follow it. An order that it has already is not judged. */
     private void requireEffectiveOrder(SchemaNode list, List<?> old, List<?> next) throws BackendRefusedException {
         if (list.orderedByUser() && paths.has(Habit.EVALUATES_BY_NAME) && isSorted(old) && !isSorted(next)) {
-            throw new BackendRefusedException("the device evaluates " + list.path()
-                    + " in the alphabetical order of the names, whatever order it is given. Choose names that sort in"
-                    + " the order that you want, such as 05, 10 and 20, and put a new entry at its place with --insert");
+            throw new BackendRefusedException(
+                    "the device evaluates " + list.path()
+                            + " in the alphabetical order of the names, whatever order it is given. Choose names that sort in"
+                            + " the order that you want, such as 05, 10 and 20, and put a new entry at its place with --insert");
         }
     }
 
