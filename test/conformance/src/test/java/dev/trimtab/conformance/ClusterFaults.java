@@ -178,6 +178,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             String ended = login(leader);
             String other = login(leader);
             logOut(http, leader, ended);
+            load.expectExpiredToken();
             WrongClock.set(cluster.folder(leader), Duration.ofDays(1));
             await().atMost(SETTLED).until(() -> {
                 lead(leader);

@@ -63,6 +63,7 @@ final class RegisterClients implements AutoCloseable {
     private final Map<Integer, String> lastFailures = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
+    private volatile boolean mayTokenExpire;
     private volatile int pauseFactor = PAUSE_FACTOR;
 
     private record Outcome(Kind kind, long transaction) {}
@@ -170,10 +171,8 @@ final class RegisterClients implements AutoCloseable {
                         JSON.readTree(answer.body()).path("transaction").asLong());
             }
             lastFailures.put(node, answer.statusCode() + " " + answer.body());
-            // The token has expired while the leader's clock is ahead. Nobody knows the number of a transaction whose
-            // outcome is not known.
-            boolean isRefused = answer.statusCode() == 503
-                    || (answer.statusCode() == 401 && answer.body().contains("it has expired"));
+            boolean isRefused = answer.statusCode() == 503 || (answer.statusCode() == 401 && mayTokenExpire);
+            // Nobody knows the number of a transaction whose outcome is not known.
             if (!isRefused
                     && (answer.statusCode() != 504
                             || JSON.readTree(answer.body()).has("transaction"))) {
@@ -218,6 +217,11 @@ final class RegisterClients implements AutoCloseable {
         } finally {
             pauseFactor = PAUSE_FACTOR;
         }
+    }
+
+    /** To a leader whose clock is ahead, the token has expired, and so has an earlier key that has signed it. */
+    void expectExpiredToken() {
+        mayTokenExpire = true;
     }
 
     /** Asserts that writes resume in the promised time, and waits until each of these nodes has acknowledged further ones. */
