@@ -42,7 +42,7 @@ final class Plans {
     boolean isVisible(LinkSettings.Pairing pairing, Network reader) {
         TargetId target = pairing.target();
         // Only the readers of the setting learn that its target is gone.
-        return target == null || kernel.targets().findLoaded(target).isEmpty()
+        return (target == null || kernel.targets().findLoaded(target).isEmpty())
                 ? reader.target(TargetId.SYSTEM)
                         .filter(one -> one.visibility().seesAllOf(pairing.entry()))
                         .isPresent()
