@@ -24,11 +24,13 @@ final class EventsBench {
                 var rest = new AdminClient(server);
                 var client = new Client(server)) {
             FleetBench.fill(fleet, server, true, List.of());
-            double idle = idlePercent(server, fleet, rest, "events");
+            awaitDetection(fleet, rest, "events");
             List<Double> seconds = secondsUntilDrift(fleet, rest);
             double slow = seconds.get(Math.ceilDiv(seconds.size() * 99, 100) - 1);
-            fleet.setOfAll(client, _ -> "\"connection\":{\"drift-events\":\"off\"}");
-            double ratio = idle / idlePercent(server, fleet, rest, "timer");
+            // A server gets cheaper as it warms up, so it is measured without events before and afterwards.
+            double before = idlePercent(server, client, fleet, rest, false);
+            double idle = idlePercent(server, client, fleet, rest, true);
+            double ratio = 2 * idle / (before + idlePercent(server, client, fleet, rest, false));
             String workload = fleet.size() + " devices";
             return List.of(
                     new Row(
@@ -57,13 +59,19 @@ final class EventsBench {
     }
 
     /** The first period warms up. */
-    private static double idlePercent(ServerProcess server, Fleet fleet, AdminClient rest, String detection) {
+    private static double idlePercent(
+            ServerProcess server, Client client, Fleet fleet, AdminClient rest, boolean hasEvents) {
+        fleet.setOfAll(client, _ -> "\"connection\":{\"drift-events\":\"" + (hasEvents ? "report" : "off") + "\"}");
+        awaitDetection(fleet, rest, hasEvents ? "events" : "timer");
+        var _ = FleetBench.idlePercent(server);
+        return FleetBench.idlePercent(server);
+    }
+
+    private static void awaitDetection(Fleet fleet, AdminClient rest, String detection) {
         FleetBench.await(() -> rest.send("GET", "/api/v1/targets/system/data?path=/system/targets&content=state", "")
                         .split("drift-detection\":\"" + detection, -1)
                         .length
                 == fleet.size() + 1);
-        var _ = FleetBench.idlePercent(server);
-        return FleetBench.idlePercent(server);
     }
 
     /** Returns the shortest first. */
