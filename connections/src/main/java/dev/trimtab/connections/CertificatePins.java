@@ -34,6 +34,16 @@ public record CertificatePins(String text) {
         return ("[" + (proxy == null ? "" : ProxiedUri.prefix(proxy)) + address + "]:" + port).toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the command that pins a device's certificate, in quotes. It names each file, since a write replaces all. */
+    public static String command(Credentials credentials, String hostAndPort, @Nullable String proxy) {
+        String files = Stream.of("username", "password", "token", "ca.crt", "tls.crt", "tls.key")
+                .filter(credentials::has)
+                .map(file -> file.contains(".") ? " " + file + "=FILE" : " --ask " + file)
+                .collect(Collectors.joining());
+        return "'trimtab credentials set " + credentials.name() + files + " --tls-host "
+                + (proxy == null ? "" : ProxiedUri.prefix(proxy)) + hostAndPort + "'";
+    }
+
     /** Returns the digits that {@code openssl x509 -fingerprint -sha256} prints, after {@code SHA256:}. */
     public static String fingerprint(X509Certificate certificate) {
         try {

@@ -147,17 +147,13 @@ final class Follower implements AlarmSource {
             return _ -> Optional.empty();
         }
         var pins = new CertificatePins(credentials.text(CertificatePins.FILE));
-        // A write replaces all files of the credentials.
-        String files = Stream.of("username", "password", "token", "tls.crt", "tls.key")
-                .filter(credentials::has)
-                .map(file -> file.startsWith("tls.") ? " " + file + "=FILE" : " --ask " + file)
-                .collect(Collectors.joining());
         int port = filter.portOrDefault();
         return address -> pins.at(CertificatePins.place(address, port, null)).isEmpty()
-                ? Optional.of(
-                        "its credentials have no ca.crt, and no pin for its address; pin it with 'trimtab credentials set "
-                                + filter.credentials() + files + " --tls-host " + HostAndPort.fromParts(address, port)
-                                + "'")
+                ? Optional.of("its credentials have no ca.crt, and no pin for its address; pin it with "
+                        + CertificatePins.command(
+                                credentials,
+                                HostAndPort.fromParts(address, port).toString(),
+                                null))
                 : Optional.empty();
     }
 

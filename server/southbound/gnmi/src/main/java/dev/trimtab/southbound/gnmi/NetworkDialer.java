@@ -31,8 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Opens channels to one backend over the network, each with the credentials as they are at that moment. Thread-safe. */
@@ -174,15 +172,9 @@ final class NetworkDialer implements Dialer {
         return login;
     }
 
-    /** The command that pins the backend's certificate, in quotes. It names each file, since a write replaces all. */
     private String pinCommand(Credentials credentials, String address) {
-        return "'trimtab credentials set " + credentials.name()
-                + Stream.of("username", "password", "token", "ca.crt", "tls.crt", "tls.key")
-                        .filter(credentials::has)
-                        .map(file -> file.contains(".") ? " " + file + "=FILE" : " --ask " + file)
-                        .collect(Collectors.joining())
-                + " --tls-host " + (settings.proxy() == null ? "" : "via-" + settings.proxy() + "@")
-                + HostAndPort.fromParts(address, settings.port()) + "'";
+        String device = HostAndPort.fromParts(address, settings.port()).toString();
+        return CertificatePins.command(credentials, device, settings.proxy());
     }
 
     private String pinCommand(String address) {
