@@ -47,6 +47,27 @@ it('shows, prints and exports each view of a site', async () => {
   }
 });
 
+it('takes the events that arrive before a deferred component has its inputs', async () => {
+  const page = await portal.signedIn('targets');
+  await page.addInitScript(() => {
+    globalThis.EventSource = class extends globalThis.EventSource {
+      constructor(url) {
+        super(url);
+        // An event follows each of the browser's other tasks.
+        const { port1, port2 } = new MessageChannel();
+        port1.onmessage = () => {
+          this.dispatchEvent(new MessageEvent('answer', { data: '{"target": "acme"}' }));
+          port2.postMessage(0);
+        };
+        this.addEventListener('ready', () => port2.postMessage(0), { once: true });
+      }
+    };
+  });
+  await page.goto(`${portal.url}/portal/targets/sites?path=/site[name=berlin]`);
+  await page.getByRole('region', { name: 'Topology' }).getByRole('link', { name: 'spine1' }).waitFor();
+  assert.deepEqual(portal.faults, []);
+});
+
 it('requests an installation, and shows how far each machine is', async () => {
   const call = (action, input) => portal.request('POST', `/provisioning/v1.0.x/sites/site/berlin/device/${action}`, input);
   const page = await portal.signedIn('targets/sites/site/machines?path=/site[name=berlin]');

@@ -1,6 +1,6 @@
-import { DestroyRef, inject, Injectable } from '@angular/core';
-import { takeUntilDestroyed } from '@angular/core/rxjs-interop';
-import { filter, Subject, throttleTime } from 'rxjs';
+import { DestroyRef, inject, Injectable, signal } from '@angular/core';
+import { takeUntilDestroyed, toObservable } from '@angular/core/rxjs-interop';
+import { delayWhen, filter, Subject, throttleTime } from 'rxjs';
 
 const NAMES = ['transaction', 'answer', 'target', 'target-gone', 'model', 'model-gone', 'change-set', 'change-set-gone', 'change-request', 'change-request-gone', 'missed'] as const;
 
@@ -40,8 +40,11 @@ export class Events {
    * while the page is constructed.
    */
   on(concerns: (event: ServerEvent) => boolean, react: () => void): void {
+    // A component gets its inputs at its first change detection, which is also when its effects first run. An earlier event waits for that.
+    const hasInputs = toObservable(signal(true));
     this.news
       .pipe(
+        delayWhen(() => hasInputs),
         filter(event => event.name === 'again' || event.name === 'missed' || concerns(event)),
         throttleTime(500, undefined, { leading: true, trailing: true }),
         takeUntilDestroyed(),
