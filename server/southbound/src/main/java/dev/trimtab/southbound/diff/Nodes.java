@@ -76,6 +76,11 @@ public final class Nodes {
         }
     }
 
+    /** Whether a device refuses the node's parent without it. */
+    public static boolean isNeededByParent(SchemaNode schema) {
+        return schema.mandatory() && schema.choices().isEmpty();
+    }
+
     /** Whether a node has a value, and no children. */
     public static boolean isValue(SchemaNode schema) {
         return switch (schema.kind()) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -115,6 +116,7 @@ public final class DevicePreview {
         add(
                 Streams.concat(
                         merged(logged, after, plan),
+                        hiddenLists(logged, plan),
                         undoneImport(logged),
                         hostKeys(logged),
                         unsaved(logged, plan),
@@ -331,6 +333,18 @@ public final class DevicePreview {
                                             : ""));
                 })
                 .sorted();
+    }
+
+    /** A service adds and removes only its own values, unless the device does not show the leaf-list. */
+    private Stream<String> hiddenLists(LoggedChange logged, Plan plan) {
+        return logged.edits().stream()
+                .map(Edit::path)
+                .filter(change.rendered().and(state().memory()::hasDoubtsAbout).and(plan::writes))
+                .flatMap(path -> Nodes.at(plan.to(), path).stream())
+                .filter(list -> list.instance().schema().kind() == SchemaNode.Kind.LEAF_LIST)
+                .map(list -> tell(
+                        new PreviewLine('!', list.instance().path(), UNSAID, value(JsonWriter.text(list.instance().schema(), list.node()))),
+                        (_, values) -> " is not shown by the device, so it is written whole: " + values));
     }
 
     /** A person's edit that would create or delete such a list is refused. For a service or an undo, the preview names it. */

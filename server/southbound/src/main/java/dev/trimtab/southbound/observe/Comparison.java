@@ -158,7 +158,7 @@ public final class Comparison {
                         && Meanings.isShownAs(schema, ours, theirs));
     }
 
-    /** The nodes of an earlier configuration, at and below one that is not given any more, that the device has with that very value. */
+    /** The nodes of an earlier configuration, at and below one that is not given any more, that the device has with that very value. A mandatory leaf can only go with its entry. */
     public Stream<Match> leftovers(TargetSnapshot earlier, Match node) {
         Instance at = node.instance();
         Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
@@ -169,7 +169,7 @@ public final class Comparison {
             return Nodes.isDefault(at.schema(), node.node()) ? Stream.empty() : Stream.of(node);
         }
         return node.node() instanceof DataContainerNode
-                ? Nodes.below(earlier, at).stream().flatMap(child -> leftovers(earlier, child))
+                ? Nodes.below(earlier, at).stream().filter(child -> !Nodes.isNeededByParent(child.instance().schema())).flatMap(child -> leftovers(earlier, child))
                 : Stream.empty();
     }
 }

@@ -142,6 +142,7 @@ public final class DeviceComparison {
                 present,
                 list -> (LeafListValues.isShared(list, claims)
                                 || memory.isShared(list.instance().path()))
+                        && !scope.isExclusive
                         && !settings.isStrict(list.instance().path()));
         comparison.add(Path.ROOT);
         comparison.differences().forEach(this::addDifference);

@@ -111,8 +111,10 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
         displaced.putAll(displaced(written, present));
         displaced.forEach((place, cause) -> new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false)
                 .walk(at -> {
-                    boolean isOurs =
-                            earlier.stream().anyMatch(one -> one.read(at.id()).isPresent());
+                    // A waiting undo may have given a node of ours its earlier value back.
+                    boolean isChanged = changed.before().read(at.id()).isPresent();
+                    boolean isOurs = earlier.stream()
+                            .anyMatch(one -> isChanged ? one.read(at.id()).isPresent() : ChangedNodes.agree(one, shown, at));
                     if (!isOurs
                             && !Nodes.isDefault(at.schema(), shown.read(at.id()).orElseThrow())) {
                         ChangedNodes.describe(shown, at, cause, nodes);

@@ -200,9 +200,7 @@ public final class OwnDeletes {
             return;
         }
         if (Nodes.isValue(at.schema())) {
-            boolean isNeeded = others != null
-                    && at.schema().mandatory()
-                    && at.schema().choices().isEmpty();
+            boolean isNeeded = others != null && Nodes.isNeededByParent(at.schema());
             boolean isTheirs = prior.contains(path) && !(node.node() instanceof LeafSetNode<?>);
             if (isNeeded && !isTheirs && !at.schema().isKey() && !Nodes.repeatsKey(node)) {
                 needed.add(path);

@@ -137,9 +137,9 @@ public final class PriorState {
     List<Match> restored() {
         return values.entrySet().stream()
                 .filter(one -> one.getValue().cover() == Cover.NOTHING)
-                .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream())
-                .filter(saved -> saved.instance().schema().kind() != SchemaNode.Kind.LEAF
-                        || !sent.stream().allMatch(one -> Nodes.isIn(one, saved)))
+                .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream()
+                        .filter(found -> found.instance().schema().kind() != SchemaNode.Kind.LEAF
+                                || sent.stream().anyMatch(then -> covers(then, one.getKey(), one.getValue()) && !Nodes.isIn(then, found))))
                 .sorted(Comparator.comparingInt(
                         saved -> saved.instance().path().elements().size()))
                 .toList();

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -93,6 +95,33 @@ final class ReturningNodes {
                                 && sent.stream()
                                         .noneMatch(one -> one.model().equals(intended.model())
                                                 && ChangedNodes.agree(one, shown, leaf.instance())));
+    }
+
+    /** The deletion of a leaf-list leaves the values of others. So its undo keeps what they have added and removed since. */
+    Node withEditsOfOthers(Node node, LoggedChange undo, ChangedNodes changed, PresentTree present) {
+        Instance at = PathResolver.logged(intended.model(), node.path());
+        SchemaNode schema = at.schema();
+        NormalizedNode ours = changed.after().read(at.id()).orElse(null);
+        if (schema.kind() != SchemaNode.Kind.LEAF_LIST
+                || node.kind() != Kind.VALUE
+                || ours == null
+                || changed.before().read(at.id()).isPresent()
+                || state.memory().hasDoubtsAbout(node.path())
+                || reads.hashed(state.policy()).contains(at)
+                || present.isUnreadable(node.path())
+                || state.history().undoesDifference(undo)) {
+            return node;
+        }
+        List<Object> saved = LeafLists.values(schema, TreeEdits.decode(intended.model(), at, node.text()));
+        Set<String> configured = LeafListValues.meanings(schema, ours);
+        List<Object> values = Meanings.merged(
+                schema,
+                saved,
+                Meanings.filter(schema, saved, one -> !configured.contains(one)),
+                LeafLists.values(schema, present.tree().readNode(at.id()).orElse(null)));
+        return values.isEmpty()
+                ? new Node(node.path(), Kind.ABSENT, "", node.cause())
+                : new Node(node.path(), Kind.VALUE, JsonWriter.text(schema, LeafLists.node(schema, values)), node.cause());
     }
 
     /** A leaf-list that returns gets the values that services have added meanwhile. */

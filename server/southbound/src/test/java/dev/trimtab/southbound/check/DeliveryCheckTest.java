@@ -117,6 +117,18 @@ class DeliveryCheckTest {
             PRESENCE        | CORRECT | false | import, colleague -ntp, change ntp/server=u, colleague ntp/peer=c, undo 2
             LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], failed_read, value search[.=c], restart
             MANDATORY       | CORRECT | false | change link[a]/kind=u, colleague -link[a], change link[a]/text=u, colleague link[a]/kind=c, undo 2
+            CHOICE          | REPORT | false | change clock/utc/offset=u, colleague -clock, lost_answer, undo 1, change clock/city=u
+            READABLE_SECRET | REPORT | false | change access/token=u, refusal, undo 1, colleague access/token=c, undo 2
+            MANDATORY       | REPORT | false | lost_answer, change link[a]/kind=u, change -link[a], timer, correct
+            ORDERED_LIST    | REPORT | false | refusal, change rule[u]/action=drop ^rule[u], ignored_updates, change rule[a]/action=drop, undo 2
+            LEAF_LIST       | REPORT | false | lost_answer, change search[.=u], ignored_updates, value search[.=c], undo 2
+            LEAF_LIST       | REPORT | false | lost_answer, value search[.=c], ignored_updates, value -search[.=c], undo 2
+            LEAF_LIST       | REPORT | false | value search[.=c], change -search, colleague -search[.=a], undo 2, undo 3
+            CHOICE          | CORRECT | true | import, lost_answer, change clock/utc/offset=u, colleague clock/city=c, undo 2
+            LEAF_LIST       | REPORT | true | import, change -search[.=a], colleague search[.=c], service search[.=s], correct
+            MANDATORY       | REPORT | false | service link[a]/kind=a link[a]/text=s, lost_answer, service link[a]/kind=a link[a]/text=s, colleague link[a]/kind=c, timer
+            LIST            | CORRECT | false | import, colleague -port[a]/mtu, change -port[a], failed_read, undo 2
+            LEAF_LIST       | CORRECT | false | import, colleague -search[.=a], ignored_set, service search[.=s], service search[.=s]
             """)
     void sequenceKeepsTheRules(Shape shape, ConnectionSettings.Drift.Policy policy, boolean isExclusive, String steps) {
         assertThat(new Explorer(shape, new Setting(policy, isExclusive)).story(steps))

@@ -294,6 +294,13 @@ public final class Judge {
                     && round.told().from(Statement.Source.AUDIT).isEmpty()) {
                 effects.put(only.number(), new Effect(had, round.has(), !round.isUnread(), round.isIgnored()));
             }
+        } else if (round.hasNewTransaction() && round.isIgnored() && isSent(round)) {
+            // The undo of the last change leads to where the earlier ones should have led.
+            Values before = had;
+            for (Request one : waiting.subList(0, waiting.size() - 1)) {
+                before = one.isImport() ? before : before.changed(one.before(), one.after());
+            }
+            effects.put(waiting.getLast().number(), new Effect(before, round.has(), false, true));
         }
     }
 

@@ -85,6 +85,13 @@ public final class Values {
         nodes.put(node, value);
     }
 
+    /** These values after the change from one configuration to another. */
+    Values changed(Values from, Values to) {
+        var next = new LinkedHashMap<>(nodes);
+        from.differences(to).forEach(node -> next.compute(node, (_, _) -> to.get(node)));
+        return new Values(next);
+    }
+
     Values without(Predicate<String> isLeftOut) {
         var next = new LinkedHashMap<>(nodes);
         return next.keySet().removeIf(isLeftOut) ? new Values(next) : this;

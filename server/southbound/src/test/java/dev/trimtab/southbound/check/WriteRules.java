@@ -2,6 +2,7 @@ package dev.trimtab.southbound.check;
 
 import static dev.trimtab.southbound.check.Judge.require;
 
+import java.util.stream.Stream;
 import dev.trimtab.southbound.driver.PreviewLine.Kind;
 import java.util.List;
 
@@ -68,7 +69,7 @@ record WriteRules(Round round, Promise promise) {
             wanted.nodes().stream()
                     .filter(inner -> Values.isWithin(inner, node))
                     .forEach(inner -> require(
-                            has.has(inner) || isSaid(inner, Kind.NOTHING) || isSaid(inner, Kind.VALUE),
+                            has.has(inner) || Stream.of(Kind.NOTHING, Kind.VALUE, Kind.UNCHANGED).anyMatch(after -> isSaid(inner, after)),
                             "2 a part of an entry is created",
                             inner));
         }
