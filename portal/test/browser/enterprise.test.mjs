@@ -176,7 +176,7 @@ it('adds a phone in eight clicks', async () => {
   await page.getByText('changed by you, not committed').waitFor();
   await page.getByRole('link', { name: /^Changes/ }).click();
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
-  await press(page, 'Commit');
+  await press(page, /^Commit to /);
   await page
     .getByText(/^applied/)
     .first()

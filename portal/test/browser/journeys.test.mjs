@@ -75,7 +75,7 @@ async function pick(page, label, name) {
 
 async function commit(page) {
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
-  await press(page, 'Commit');
+  await press(page, /^Commit to /);
   await page.waitForURL(/history\/\d+$/);
 }
 
@@ -330,7 +330,7 @@ it('asks for a second person, and takes a change through that, in 20 clicks', as
   await press(page, 'Add to changes');
   await page.getByText('changed by you, not committed').waitFor();
   await page.getByRole('link', { name: /^Changes/ }).click();
-  await press(page, 'Request approval');
+  await press(page, /^Request approval for /);
   await page.waitForURL(/approvals\/./);
 
   const hers = await journey.signIn('olga', password);

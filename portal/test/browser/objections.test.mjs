@@ -49,7 +49,7 @@ it('tells of a lock once, also after a refused commit, and lets one commit when 
   const page = await review('locked');
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
   await portal.request('PUT', '/aether/v2.1.x/locked/traffic-class/gold/arp?confirm-within=600', 2);
-  await page.getByRole('button', { name: 'Commit', exact: true }).click();
+  await page.getByRole('button', { name: /^Commit to / }).click();
 
   await page.getByText('Another commit has to be confirmed or undone first').waitFor();
   await look(portal, page, 'a locked target');
@@ -63,7 +63,7 @@ it('tells that Git owns a value, at no field, and checks again when asked', asyn
   const page = await review('owned');
   await page.getByText('This has to be changed in Git').waitFor();
   assert.equal(await page.getByText(/Git owns/).count(), 1);
-  assert.ok(await page.getByRole('button', { name: 'Commit', exact: true }).isDisabled());
+  assert.ok(await page.getByRole('button', { name: /^Commit to / }).isDisabled());
   await look(portal, page, 'a value that Git owns');
 
   const form = await portal.signedIn(`targets/owned/edit?path=${GOLD}&field=qci`);

@@ -53,10 +53,13 @@ it('reviews a change of twelve switches as one sentence, rolls it out in chosen 
   await look(portal, page, 'rollouts review');
 
   await button(page, SENTENCE).click();
-  await button(page, 'Roll out in waves').click();
+  await button(page, 'Commit to 12 switches').waitFor();
+  await page.getByLabel('In waves').check();
   await page.getByLabel('Sizes of the waves').selectOption('Four quarters');
-  await page.getByText('Wave 4:').waitFor();
-  await button(page, 'Start the rollout').click();
+  await page.getByRole('row', { name: '1 access-1, access-2, access-3', exact: true }).waitFor();
+  assert.deepEqual(await page.locator('form .button.main').allInnerTexts(), ['Roll out to 12 switches in 4 waves']);
+  assert.equal(await page.getByLabel('Undo it unless it is confirmed').count(), 0);
+  await button(page, 'Roll out to 12 switches in 4 waves').click();
   await button(page, 'Undo this rollout').click();
   await button(page, 'MTU 9100 → 9000 on 48 ports of 12 switches').waitFor();
   await look(portal, page, 'rollouts undo');

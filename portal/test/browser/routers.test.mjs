@@ -55,9 +55,9 @@ it('imports the selected routers after a preview', async () => {
   await page.getByText('2 imported').waitFor();
 });
 
-it('rolls out an MTU in 12 clicks, and shows the change', async () => {
+it('rolls out an MTU in 10 clicks, and shows the change', async () => {
   const page = await portal.signedIn('');
-  let clicks = 2; // those of the select below
+  let clicks = 0;
   await page.exposeFunction('clicked', () => clicks++);
   await page.evaluate(() => addEventListener('pointerdown', () => globalThis.clicked(), true));
   await menu(page, 'Targets').click();
@@ -65,25 +65,24 @@ it('rolls out an MTU in 12 clicks, and shows the change', async () => {
   await enter(page.getByLabel('Selector'), 'region=north');
   await page.keyboard.press('Enter');
   await button(page, 'Change').click();
-  await page.getByRole('combobox', { name: 'List' }).click();
-  await page.getByRole('option', { name: '/interfaces/interface' }).first().click();
-  await page.getByLabel('Field to change').selectOption('MTU');
+  await page.getByLabel('Tick all').check();
+  await button(page, 'MTU').click();
   await enter(page.locator('#field-mtu'), '9000');
   await look(portal, page, 'routers change');
-  await button(page, 'Set it in 2 entries').click();
-  await button(page, 'Roll out in waves').click();
-  await page.getByText('Wave 2: north-').waitFor();
-  await page.getByText('New logins: 2').waitFor();
+  await button(page, 'Set it in 2 interfaces').click();
+  await page.getByLabel('In waves').check();
+  await page.getByRole('row', { name: '2 north-2' }).waitFor();
+  await page.getByRole('row', { name: 'New logins 2' }).waitFor();
   await page.getByLabel('Let it settle for').selectOption('5 seconds');
   await look(portal, page, 'routers waves');
-  await button(page, 'Start the rollout').click();
+  await button(page, 'Roll out to 2 targets in 2 waves').click();
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
   await page.getByRole('link', { name: /Wave 1 of 2: MTU 1400 → 9000 on interface 1\/1 of 2 targets/ }).waitFor();
   await page.getByRole('row', { name: /New logins 2 2/ }).waitFor();
   await look(portal, page, 'routers rollout');
 
-  assert.ok(clicks <= 12, `${clicks} clicks`);
+  assert.ok(clicks <= 10, `${clicks} clicks`);
   assert.deepEqual((await portal.request('GET', '/api/v1/change-sets')).changeSets, []);
   await menu(page, 'Rollouts').click();
   await page.getByRole('row', { name: /^MTU 1400 → 9000.*completed/ }).waitFor();
@@ -271,9 +270,9 @@ it('offers Commit only when the difference is drawn', async () => {
   await page.route('**/router/1.0.0/schema*', route => released.then(() => route.continue()));
   await page.goto(`${portal.url}/portal/changes`);
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
-  assert.equal(await button(page, 'Commit').isDisabled(), true);
+  assert.equal(await button(page, 'Commit to north-2').isDisabled(), true);
   release();
-  await button(page, 'Commit').click({ trial: true });
+  await button(page, 'Commit to north-2').click({ trial: true });
 });
 
 it("leads from Start to the table, whose ticked rows are compared, and to the device's value", async test => {

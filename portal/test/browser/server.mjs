@@ -159,7 +159,7 @@ export async function discard(page) {
 
 /** Commits the changes, on their page. */
 export async function commit(page) {
-  await page.getByRole('button', { name: 'Commit', exact: true }).click();
+  await page.getByRole('button', { name: /^Commit to / }).click();
   await page.waitForURL(/history\/\d+$/);
 }
 

@@ -35,7 +35,7 @@ async function signIn(page, name, password) {
 
 async function commit(page) {
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
-  await press(page, 'Commit');
+  await press(page, /^Commit to /);
   await page.getByText('applied everywhere').waitFor();
 }
 
@@ -131,7 +131,7 @@ it("lets an enterprise's administrator begin a slice from a template, and connec
   await page.getByText('changed by you, not committed').waitFor();
   await page.getByRole('link', { name: /^Changes/ }).click();
   await page.getByText(/all rules hold|valid, with warnings/).waitFor();
-  await press(page, 'Commit');
+  await press(page, /^Commit to /);
   await page
     .getByText(/^applied/)
     .first()
@@ -188,7 +188,7 @@ it('proposes free values for another slice, and says what the core would refuse'
   await add(page);
   await visit(page, 'changes');
   await page.getByRole('alert').getByText('same SST and SD').waitFor();
-  await page.getByRole('button', { name: 'Commit anyway' }).waitFor();
+  await page.getByRole('button', { name: /^Commit to .* anyway$/ }).waitFor();
   await look(portal, page, 'a review with a refusal');
   await discard(page);
 });

@@ -26,6 +26,7 @@ before(
     const connection = { address: '127.0.0.1', port: Number(device.at), tls: false };
     for (const [index, name] of SWITCHES.entries()) {
       await device.configure(name, '/interfaces/interface[name=eth1]', { 'trimtab-switching:vlans': [101 + index] });
+      await device.configure(name, '/interfaces/interface[name=eth2]', { description: 'an access port' });
       await device.configure(name, '/acl', { rule: RULES });
       await portal.request('PUT', `/system/v1.0.x/system/system/targets/target/${name}`, { model: 'small', version: '1.0.0', connection });
     }
@@ -48,24 +49,27 @@ async function commit(page) {
   await Promise.all([page.waitForResponse(/\/commit/), page.getByRole('button', { name: /^Commit/ }).click()]);
 }
 
-it('adds a VLAN, and keeps those of each switch', async () => {
+it('adds a VLAN to the trunks, and keeps those of each switch', async () => {
   const page = await change({ path: '/interfaces/interface' });
-  await page.getByLabel('Field to change').selectOption({ label: 'VLANs' });
+  await page.getByLabel('Tick all').check();
+  await button(page, 'VLANs').click();
   await page.locator('tt-many-control input').fill('30');
   await look(portal, page, 'small-edits add');
-  await button(page, 'Add to 2 entries').click();
+  await button(page, 'Add to 4 interfaces').click();
   await button(page, 'Import and go on').waitFor();
   await look(portal, page, 'small-edits import');
   await button(page, 'Import and go on').click();
   await button(page, 'Add 30 to VLANs on interface eth1 of 2 targets').waitFor();
+  await page.getByText(/^Left out: .* small-1 \(eth2\), small-2 \(eth2\)/).waitFor();
   await commit(page);
 
   assert.match(JSON.stringify(await data('/interfaces')), /\[30]/);
 });
 
 it('puts a rule before another', async () => {
-  const page = await change({ path: '/acl/rule', filter: 'name = deny-all' });
-  await button(page, 'Insert beside them').click();
+  const page = await change({ path: '/acl/rule' });
+  await button(page, 'Insert before deny-all of small-1').click();
+  assert.deepEqual(await page.locator('tt-entry-grid tbody a').allInnerTexts(), ['ssh', 'deny-all', 'ssh', 'deny-all']);
   await page.locator('#field-name').fill('dns');
   await page.locator('#field-action').selectOption({ index: 1 });
   await look(portal, page, 'small-edits insert');
@@ -86,11 +90,11 @@ it('verifies a change, and shows why it was undone', async test => {
   const operations = [{ operation: 'update', target: 'small-1', path: '/acl/rule[name=telnet]', value: { action: 'permit', port: 23 } }];
   await portal.request('POST', `/api/v1/change-sets/${id}/operations`, { operations });
   const page = await portal.signedIn('changes');
-  await button(page, 'Verify it').click();
+  await page.getByLabel('Now, and check it').check();
   await page.getByLabel('Let it settle for').selectOption('5 seconds');
-  await page.getByText('New logins: 1').waitFor();
+  await page.getByRole('row', { name: 'New logins 1' }).waitFor();
   await look(portal, page, 'small-edits verify');
-  await button(page, 'Make and verify the change').click();
+  await button(page, 'Commit to small-1, and check it').click();
   await page.getByText('undone, and recovered').waitFor();
   await look(portal, page, 'small-edits undone');
 

@@ -18,6 +18,9 @@ export class Basket {
   readonly id = this.current.asReadonly();
   readonly changes = this.content.asReadonly();
   readonly count = computed(() => this.content().length);
+  private readonly left = signal<{ id: string; warnings: string[] } | undefined>(undefined);
+  /** What the server has left out of the edits of this window, and why. */
+  readonly skipped = computed(() => (this.left()?.id === this.id() ? this.left()!.warnings : []));
   /** What they come to: several edits of one place are one difference, and one that is taken back is none. */
   readonly review = resource({
     params: () => (this.count() ? { id: this.id()!, changes: this.changes() } : undefined),
@@ -58,7 +61,8 @@ export class Basket {
   async add(operations: Operation[]): Promise<void> {
     const id = this.current() ?? (await this.api.create()).id;
     try {
-      await this.api.add(id, operations);
+      const warnings = await this.api.add(id, operations);
+      this.left.update(earlier => ({ id, warnings: [...new Set([...(earlier?.id === id ? earlier.warnings : []), ...warnings])] }));
     } finally {
       await this.show(id);
     }

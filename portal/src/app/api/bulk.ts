@@ -6,7 +6,7 @@ import { Targets } from './targets';
 import { QueryOf, url } from './url';
 
 export type BackendOutcome = components['schemas']['BackendOutcomes']['targets'][number];
-type Rows = components['schemas']['Rows'];
+export type Rows = components['schemas']['Rows'];
 export type BulkTask = 'compare' | 'preview' | 'import';
 export type Question = NonNullable<QueryOf<'/api/v1/rows', 'get'>>;
 
@@ -21,10 +21,13 @@ export class Bulk {
   private readonly http = inject(Http);
   private readonly targets = inject(Targets);
 
+  async page(query: Question, signal?: AbortSignal): Promise<Rows> {
+    return (await this.http.send<Rows>('GET', url('/api/v1/rows'), { query, signal })).body;
+  }
+
   /** All matches of a question. Fails if they are too many to work on. */
   async matches(question: Question): Promise<Rows['rows']> {
-    const query = { ...question, limit: ROWS_MAX };
-    const { rows, next } = (await this.http.send<Rows>('GET', url('/api/v1/rows'), { query })).body;
+    const { rows, next } = await this.page({ ...question, limit: ROWS_MAX });
     const detail = `The portal works on at most ${ROWS_MAX} matches at once. Narrow the question, or use the command line with -l.`;
     if (next) throw new Problem(0, { title: 'Too many matches', detail });
     return rows;

@@ -33,8 +33,9 @@ export class ChangeSets {
     await this.http.send('DELETE', one(id));
   }
 
-  async add(id: string, operations: Operation[]): Promise<void> {
-    await this.http.post(url('/api/v1/change-sets/{id}/operations', { id }), { operations });
+  /** Answers with what the server has left out, and why. */
+  async add(id: string, operations: Operation[]): Promise<string[]> {
+    return (await this.http.post(url('/api/v1/change-sets/{id}/operations', { id }), { operations })).warnings ?? [];
   }
 
   /** Takes back what was edited at or below a place. */

@@ -1,4 +1,4 @@
-import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
+import { Component, computed, inject, Injector, input, linkedSignal, output, signal, untracked } from '@angular/core';
 import { FormRoot } from '@angular/forms/signals';
 import { Operation } from '../api/change-sets';
 
@@ -8,7 +8,7 @@ import { FieldRow } from './field-row';
 import { isSet } from './folding';
 import { formOf } from './form-of';
 import { NodeDocument } from './node-document';
-import { Field } from '../model/fields';
+import { Field, putAt } from '../model/fields';
 import { descend, formatPath, Path } from '../model/path';
 import { headersOf } from '../model/sheet';
 import { Attempt } from '../ui/attempt';
@@ -20,7 +20,7 @@ import { ProblemNote } from '../ui/problem-note';
   selector: 'tt-edit-together',
   imports: [FieldRow, FormRoot, ProblemNote],
   template: `
-    <div>
+    <div [hidden]="!!chosen()">
       <label for="together">Field to change</label>
       <select id="together" class="input" (change)="key.set($any($event.target).value)">
         <option value="">Choose</option>
@@ -74,14 +74,20 @@ export class EditTogether {
   private readonly injector = inject(Injector);
   readonly entries = input.required<{ target: string; path: Path }[]>();
   readonly fields = input.required<Field[]>();
+  /** The key of the field, if that is decided, and the value that its control begins with. */
+  readonly chosen = input<string>();
+  readonly value = input<unknown>();
+  readonly noun = input({ one: 'entry', many: 'entries' });
+  /** Whether the server skips the entries that `*` as a key would skip, such as access ports for a trunk's VLAN. */
+  readonly onlyExisting = input(false);
   readonly done = output();
   readonly cancelled = output();
 
   protected readonly attempt = new Attempt();
-  protected readonly key = signal('');
+  protected readonly key = linkedSignal(() => this.chosen() ?? '');
   protected readonly how = signal<'add' | 'remove' | 'replace'>('add');
   protected readonly headers = computed(() => headersOf(this.fields()));
-  protected readonly count = computed(() => (this.entries().length === 1 ? '1 entry' : `${this.entries().length} entries`));
+  protected readonly count = computed(() => `${this.entries().length} ${this.entries().length === 1 ? this.noun().one : this.noun().many}`);
   /** This list has one field or none, so that another field gets new controls. */
   protected readonly edited = computed(() =>
     this.fields()
@@ -94,7 +100,9 @@ export class EditTogether {
 
   private begin(chosen: Field) {
     const field = { ...chosen, schema: { ...chosen.schema, 'x-yang-choice': undefined } };
-    const document = new NodeDocument({ parts: [{ key: '', name: '', schema: {}, fields: [field] }], lists: [] }, {});
+    const node = {};
+    if (this.value() !== undefined) putAt(node, field.key, this.value());
+    const document = new NodeDocument({ parts: [{ key: '', name: '', schema: {}, fields: [field] }], lists: [] }, node);
     const action = async () => {
       await this.attempt.run(async () => {
         if (await addImporting(this.injector, this.operations(field, jsonOf(field, document.draft())))) this.done.emit();
@@ -111,6 +119,7 @@ export class EditTogether {
   private operations(field: Field, value: unknown): Operation[] {
     if (value === undefined && this.editsValues(field)) throw Problem.local(`Enter the values to ${this.how()}.`);
     const operation = value === undefined ? 'delete' : isMany(field) ? this.how() : 'update';
-    return this.entries().map(({ target, path }) => ({ operation, target, path: formatPath(descend(path, field.key)), value }));
+    const marks = this.onlyExisting() && this.editsValues(field) ? { 'only-existing': true } : {};
+    return this.entries().map(({ target, path }) => ({ operation, target, path: formatPath(descend(path, field.key)), value, ...marks }));
   }
 }

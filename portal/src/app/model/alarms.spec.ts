@@ -5,9 +5,10 @@ import { Alarm, AlarmList, causesOf, Knowledge, verdict, whereOf } from './alarm
 
 const NONE = { critical: 0, major: 0, minor: 0, warning: 0, indeterminate: 0, closed: 0, shelved: 0 };
 const EMPTY: AlarmList = { checked: '', fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [], well: true };
-const WELL: Knowledge = { isConnected: true, alarms: EMPTY, waiting: 0, hasFailed: false };
+const WELL: Knowledge = { isConnected: true, alarms: EMPTY, waiting: 0, hasFailed: false, figures: [] };
 
 it('says that all is well only if the list is empty and fresh', () => {
+  const down = (title: string, count: number) => ({ title, path: '/', counts: [{ title: 'down', tone: 'bad' as const, count }] });
   const others: [Partial<Knowledge>, string][] = [
     [{ isConnected: false }, 'The state is not known'],
     [{ alarms: undefined }, 'Checking'],
@@ -20,6 +21,9 @@ it('says that all is well only if the list is empty and fresh', () => {
     [{ alarms: { ...EMPTY, total: 1, counts: { ...NONE, warning: 1 } } }, 'One alarm'],
     [{ alarms: { ...EMPTY, total: 3, counts: { ...NONE, major: 2, minor: 1 } }, waiting: 1 }, '3 alarms, and one thing waits for you'],
     [{ waiting: 2 }, '2 things wait for you'],
+    [{ figures: undefined }, 'Checking'],
+    [{ figures: [down('Ports up', 2), down('BGP neighbours up', 1), down('Ports up', 1)] }, '3 ports down, and one of the BGP neighbours down'],
+    [{ alarms: { ...EMPTY, counts: { ...NONE, shelved: 1 } } }, 'One alarm is shelved'],
   ];
 
   assert.deepEqual(verdict(WELL), { text: 'All is well', isWell: true });

@@ -1,10 +1,12 @@
+import type { components } from '@api';
 import type { Alarm, AlarmList } from './api-types';
-import { label, withoutModule } from './names';
+import { inSentence, label, withoutModule } from './names';
 import { named } from './objects';
 import { parsePath, Path } from './path';
 
 export type { Alarm, AlarmList };
 export type SimilarAlarms = NonNullable<AlarmList['groups']>[number];
+type Figure = components['schemas']['Figure'];
 type Severity = Alarm['severity'];
 
 /** The label by which alarms are grouped until somebody chooses another. */
@@ -82,10 +84,25 @@ export interface Knowledge {
   waiting?: number;
   /** Whether the last try to read one of them has failed. */
   hasFailed: boolean;
+  /** The figures of all kinds of targets; undefined until the first answer. */
+  figures?: Figure[];
 }
 
-/** The heading of the first page. All is well only if the server says so, and nothing waits. */
-export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge): { text: string; isWell: boolean } {
+/** The red counts, each as a phrase such as "3 ports down". A figure's title ends with its good state. */
+function failing(figures: Figure[]): string[] {
+  const counts = new Map<string, number>();
+  for (const { title, counts: shares = [] } of figures) {
+    const good = shares.find(({ tone }) => tone === 'good')?.title;
+    const things = inSentence(title.replace(/ up$/, '').replace(` ${good}`, ''));
+    for (const { title: state, count } of shares.filter(({ tone, count }) => tone === 'bad' && count)) {
+      counts.set(`${things} ${state}`, (counts.get(`${things} ${state}`) ?? 0) + count);
+    }
+  }
+  return [...counts].map(([what, count]) => (count === 1 ? `one of the ${what}` : `${count.toLocaleString('en')} ${what}`));
+}
+
+/** The heading of the first page. All is well only if the server says so, nothing waits, no figure is red and no alarm is shelved. */
+export function verdict({ isConnected, alarms, waiting, hasFailed, figures }: Knowledge): { text: string; isWell: boolean } {
   const not = (text: string) => ({ text, isWell: false });
   if (!isConnected) return not('The state is not known');
   const open = alarms ? openCount(alarms) : 0;
@@ -93,7 +110,10 @@ export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge):
   if (open) return not(`${open === 1 ? 'One alarm' : `${open} alarms`}${waiting ? `, and ${waits}` : ''}`);
   if (waiting) return not(waits[0].toUpperCase() + waits.slice(1));
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
-  if (alarms === undefined || waiting === undefined) return not('Checking');
+  if (alarms === undefined || waiting === undefined || !figures) return not('Checking');
+  const shelved = alarms?.counts['shelved'];
+  const faults = [...failing(figures), ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : [])];
+  if (faults.length && (!alarms || alarms.well)) return not(faults.join(', and ').replace(/^o/, 'O'));
   if (!alarms) return not('Nothing waits for you');
   if (alarms.well) return { text: 'All is well', isWell: true };
   const behind = alarms.backendsNotInSync;

@@ -22,7 +22,7 @@ it('shows the configured value of a port, else the reported one', () => {
 
   assert.deepEqual(
     portColumns({ items: { properties } }).map(column => portCell(port, column)),
-    ['UP', '', 'uplink', '9000', ''],
+    ['UP', '', 'uplink', '', '', '', '9000', ''],
   );
 });
 

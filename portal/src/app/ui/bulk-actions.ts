@@ -41,6 +41,7 @@ export class BulkActions {
   readonly selection = input.required<Selection>();
   /** One of the selected targets. A change needs the right on all of them, so none is offered without the right on this one. */
   readonly sample = input.required<string>();
+  readonly offersChange = input(true);
   readonly changing = output();
 
   protected readonly words = WORDS;

@@ -12,6 +12,7 @@ import { Component, model } from '@angular/core';
       }
     </select>
   `,
+  styles: 'label { display: block; margin-bottom: 4px; font-weight: 550; }',
 })
 export class ConfirmWithin {
   /** Nothing for a plain commit. */

@@ -25,6 +25,8 @@ export interface Extension {
   presents?: (http: Http) => Promise<string[]>;
   /** The first page of a person who may read no target, if it has one for them. */
   home?: (http: Http) => Promise<string | undefined>;
+  /** The device and port at the other end of each cable of some targets, by the target and the path of its port with a space between them. */
+  neighbours?: (http: Http, targets: string[]) => Promise<Map<string, string>>;
   /** Selects its own from the change requests that wait for this person. */
   waiting?: (requests: Approval[]) => WaitingItem[];
 }
@@ -68,6 +70,19 @@ export interface Importer extends View {
   needs: string;
 }
 
+/** A way to send the basket. The review asks for one, and has one button for it. */
+export interface Way {
+  name: string;
+  title: string;
+  /** What it means, in a sentence. */
+  about: string;
+  /** What the button will do. */
+  action: string;
+  /** False while its options or its preview are not complete. */
+  isReady: boolean;
+  send: (comment: string) => Promise<void>;
+}
+
 /** A place for cards on a general page. */
 export type Slot =
   | 'start' // below what waits; no inputs
@@ -77,7 +92,7 @@ export type Slot =
   | 'row' // beside the name of an entry in a table; inputs `target`, the list's `path`, `entry`, and the page's `entries`
   | 'selection' // below the buttons for the ticked entries of a list; inputs `target` and `entries`
   | 'field' // below a field, for administrators; input `spot`
-  | 'commit' // below the button that commits the basket; inputs `comment`, `isReady`, and the page's `attempt`
+  | 'commit' // the options of further ways to send the basket; inputs `way`, the name of the chosen one, and `offer`, a function for its `Way`s
   | 'alarm' // below an alarm's advice; input `alarm`
   | 'transaction'; // input `transaction`
 

@@ -5,12 +5,12 @@ import { url } from '@portal/api/url';
 import { Empty } from '@portal/ui/empty';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
-import { RowsTable } from '@portal/ui/rows-table';
+import { ViolationsTable } from './violations-table';
 
 /** The compliance rules, and the violations of one. */
 @Component({
   selector: 'tt-compliance',
-  imports: [Empty, Pill, ProblemNote, RouterLink, RowsTable],
+  imports: [Empty, Pill, ProblemNote, RouterLink, ViolationsTable],
   templateUrl: './compliance.html',
   styles: '.card, h2, tt-problem { margin-top: 16px; } td { overflow-wrap: anywhere; }',
 })

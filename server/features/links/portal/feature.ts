@@ -2,6 +2,7 @@ import { Extension } from '@portal/ui/extension';
 
 export const FEATURE: Extension = {
   routes: [{ path: 'map', title: 'Map', loadComponent: () => import('./sites').then(m => m.SitesPage) }],
+  neighbours: async (http, targets) => (await import('./neighbours')).neighboursOf(http, targets),
   menu: [
     {
       group: 'Operate',

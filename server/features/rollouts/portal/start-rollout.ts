@@ -1,4 +1,4 @@
-import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Component, computed, DestroyRef, effect, inject, input, resource, signal } from '@angular/core';
 import { Router } from '@angular/router';
 import { Basket } from '@portal/api/basket';
 import { Configurations } from '@portal/api/configurations';
@@ -8,7 +8,8 @@ import { requestOf } from '@portal/model/commands';
 import { someNames } from '@portal/model/names';
 import { parsePath } from '@portal/model/path';
 import { writeAccess } from '@portal/ui/access';
-import { Attempt } from '@portal/ui/attempt';
+import { Way } from '@portal/ui/extension';
+import { targetsInWords } from '@portal/ui/targets-in-words';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { Rollouts } from './rollouts-api';
 import { Verify, VerifyOptions } from './verify-options';
@@ -28,31 +29,30 @@ const WAVES = [
   { sizes: Array(9).fill('10%').join(), text: 'Ten tenths' },
 ];
 
-/** Sends the basket to its targets with a verification or in waves, after a preview. */
+/** Offers the review two more ways, with a check and in waves. It shows the options and the preview of the chosen one. */
 @Component({
   selector: 'tt-start-rollout',
   imports: [MessagePipe, ProblemNote, VerifyOptions],
   templateUrl: './start-rollout.html',
-  styles: ':host { display: contents; } .row { justify-content: flex-end; } li, p { overflow-wrap: anywhere; }',
+  styleUrl: './start-rollout.scss',
 })
 export class StartRollout {
   private readonly api = inject(Rollouts);
   private readonly basket = inject(Basket);
   private readonly configurations = inject(Configurations);
   private readonly router = inject(Router);
-  readonly comment = input.required<string>();
-  readonly isReady = input.required<boolean>();
-  readonly attempt = input.required<Attempt>();
+  readonly way = input.required<string>();
+  readonly offer = input.required<(ways: Way[]) => void>();
 
   protected readonly someNames = someNames;
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   private readonly operations = computed(() => this.basket.changes().map(requestOf));
   private readonly targets = computed(() => new Set(this.operations().map(({ target }) => target)));
-  protected readonly isOffered = computed(() => this.targets().size > 0 && !this.targets().has(SYSTEM));
-  protected readonly offersWaves = computed(() => this.write() === 'all' && this.targets().size > 1);
+  private readonly isOffered = computed(() => this.targets().size > 0 && !this.targets().has(SYSTEM));
+  private readonly offersWaves = computed(() => this.write() === 'all' && this.targets().size > 1);
   /** The server masks the secrets of a change set, so they cannot be sent on. */
   protected readonly hasSecret = computed(() => JSON.stringify(this.operations()).includes(MASK));
-  protected readonly way = signal<'verify' | 'waves' | undefined>(undefined);
+  protected readonly isChosen = computed(() => this.isOffered() && (this.way() === 'verify' || (this.way() === 'waves' && this.offersWaves())));
   protected readonly policy = signal<string | undefined>(undefined);
   protected readonly choices = WAVES;
   protected readonly waves = signal<string | undefined>(undefined);
@@ -71,7 +71,7 @@ export class StartRollout {
   });
   protected readonly plan = resource({
     params: () =>
-      this.way() && this.isOffered() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined,
+      this.isChosen() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined,
     loader: async ({ params: { way, wanted, pace } }) => {
       if (way === 'verify') {
         const { changed, watched, unwatched, warnings } = await this.api.verify(wanted, '', true);
@@ -90,17 +90,45 @@ export class StartRollout {
     },
   });
 
-  protected toggle(way: 'verify' | 'waves'): void {
-    this.way.update(open => (open === way ? undefined : way));
+  protected readonly planned = computed(() => (this.plan.hasValue() ? this.plan.value() : undefined));
+  /** The review has the warnings of the change itself. */
+  protected readonly notes = computed(() => {
+    const told = this.basket.review.hasValue() ? this.basket.review.value().warnings : undefined;
+    return [...new Set(this.planned()?.warnings)].filter(note => !told?.includes(note));
+  });
+  private readonly members = targetsInWords(
+    computed(() => (this.planned()?.waves.length ? this.planned()!.waves.flatMap(({ targets }) => targets) : [...this.targets()].flatMap(one => one ?? []))),
+  );
+  private readonly ways = computed((): Way[] => {
+    const isReady = this.planned()?.isEmpty === false;
+    const count = this.planned()?.waves.length;
+    const needsApproval = this.basket.review.hasValue() && !!this.basket.review.value().approvalRules?.length;
+    const verify = {
+      name: 'verify',
+      title: 'Now, and check it',
+      about: 'The change is undone unless all that works now still works afterwards.',
+      action: needsApproval ? `Request approval for ${this.members()}, then commit and check it` : `Commit to ${this.members()}, and check it`,
+      isReady,
+      send: async (comment: string) => this.follow((await this.api.verify(this.wanted(), comment, false)).rollout),
+    };
+    const waves = {
+      name: 'waves',
+      title: 'In waves',
+      about: 'Each wave waits for the one before. If one fails, all are undone.',
+      action: `Roll out to ${this.members()} in ${count === 1 ? 'one wave' : `${count ?? ''} waves`.trim()}${needsApproval ? ', each after its approval' : ''}`,
+      isReady,
+      send: async (comment: string) => this.follow((await this.api.startChange(this.wanted(), comment, this.pace())).id),
+    };
+    return this.isOffered() ? [verify, ...(this.offersWaves() ? [waves] : [])] : [];
+  });
+
+  constructor() {
+    let offer: ((ways: Way[]) => void) | undefined;
+    effect(() => (offer = this.offer())(this.ways()));
+    inject(DestroyRef).onDestroy(() => offer?.([]));
   }
 
-  protected async start(): Promise<void> {
-    await this.attempt().run(async () => {
-      const id =
-        this.way() === 'verify'
-          ? (await this.api.verify(this.wanted(), this.comment(), false)).rollout
-          : (await this.api.startChange(this.wanted(), this.comment(), this.pace())).id;
-      await this.basket.discard().finally(() => id && this.router.navigate(linkOf({ target: SYSTEM, id })));
-    });
+  private async follow(id: string | undefined): Promise<void> {
+    await this.basket.discard().finally(() => id && this.router.navigate(linkOf({ target: SYSTEM, id })));
   }
 }

@@ -1,4 +1,4 @@
-import { Component, input, model } from '@angular/core';
+import { Component, computed, input, model } from '@angular/core';
 import { Wanted } from './rollouts-api';
 
 export type Verify = NonNullable<Wanted['verify']>;
@@ -22,6 +22,16 @@ const TIMES = [
         }
       </select>
     </label>
+    @if (rows().length) {
+      <table class="table" aria-label="Watched">
+        <thead><tr><th>Watched</th><th>Working now</th></tr></thead>
+        <tbody>
+          @for (row of rows(); track $index) {
+            <tr [class.soft]="!row.isWatched"><td>{{ row.what }}</td><td>{{ row.now }}</td></tr>
+          }
+        </tbody>
+      </table>
+    }
     <details>
       <summary>Other targets, and expected losses</summary>
       <label
@@ -39,24 +49,22 @@ const TIMES = [
         ></textarea>
       </label>
     </details>
-    @if (plan(); as planned) {
-      <ul aria-label="Watched">
-        @for (line of planned.watched; track $index) {
-          <li>{{ line }}</li>
-        }
-        @for (line of planned.unwatched; track $index) {
-          <li class="soft">Not watched {{ line }}</li>
-        }
-      </ul>
-    }
   `,
-  styles: ':host, label { display: grid; gap: 6px; } details label { margin-top: 6px; } li { overflow-wrap: anywhere; }',
+  styles: 'label { display: grid; gap: 4px; font-weight: 550; } .input { font-weight: 400; } details label { margin-top: 10px; } summary { cursor: pointer; } td { width: 50%; }',
 })
 export class VerifyOptions {
   readonly options = model.required<Verify>();
   readonly plan = input<{ watched?: string[]; unwatched?: string[] }>();
 
   protected readonly times = TIMES;
+  /** The server's lines read "Ports up: 48", and "at leaf-1: the reason". */
+  protected readonly rows = computed(() => {
+    const split = (line: string) => line.split(/: (.*)/s);
+    return [
+      ...(this.plan()?.watched ?? []).map(split).map(([what, now = '']) => ({ what, now, isWatched: true })),
+      ...(this.plan()?.unwatched ?? []).map(split).map(([where, now = '']) => ({ what: `Not watched ${where}`, now, isWatched: false })),
+    ];
+  });
 
   protected change(some: Verify): void {
     this.options.update(options => ({ ...options, ...some }));

@@ -1,31 +1,25 @@
-import { Component, computed, inject, input, linkedSignal } from '@angular/core';
-import { Router } from '@angular/router';
+import { Component, computed, inject, input, linkedSignal, Signal } from '@angular/core';
+import { Router, RouterLink } from '@angular/router';
 import { Basket } from '../../api/basket';
 import { Session } from '../../api/session';
 import { SYSTEM } from '../../api/targets';
-import { url } from '../../api/url';
 import { formatPath, parsePath } from '../../model/path';
 import { Attempt } from '../../ui/attempt';
 import { ProblemNote } from '../../ui/problem-note';
-import { RowsTable } from '../../ui/rows-table';
-import { Bulk } from '../../api/bulk';
 import { PickControl } from '../../form/pick-control';
-import { BulkActions } from '../../ui/bulk-actions';
-import { ChangeMatches } from './change-matches';
 import { Completions } from './completions';
+import { Matches } from './matches';
 
 /** A question over many targets. It is in the URL, so it can be shared. */
 @Component({
   selector: 'tt-ask',
-  imports: [BulkActions, ChangeMatches, PickControl, ProblemNote, RowsTable],
+  imports: [Matches, PickControl, ProblemNote, RouterLink],
   templateUrl: './ask.html',
-  styles:
-    '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label:not(.switch) { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
+  styleUrl: './ask.scss',
 })
 export class AskPage {
   private readonly router = inject(Router);
   private readonly basket = inject(Basket);
-  private readonly bulk = inject(Bulk);
   protected readonly session = inject(Session);
   readonly selector = input<string>();
   readonly path = input<string>();
@@ -35,11 +29,12 @@ export class AskPage {
   /** Set if the user has come to change the matches. */
   readonly change = input<string>();
 
-  protected readonly rows = url('/api/v1/rows');
   protected readonly attempt = new Attempt();
+  /** A change begins at the ports, or else at the first list. */
+  protected readonly listed: Signal<string> = computed(() => this.path() || (this.change() && this.completions.lists().at(0)?.path) || '');
   protected readonly question = computed(() => ({
     selector: this.selector() || '*',
-    path: this.path() ?? '',
+    path: this.listed(),
     filter: this.filter() || undefined,
     fields: this.fields() || undefined,
     devices: this.devices() === 'true' || undefined,
@@ -47,21 +42,16 @@ export class AskPage {
   /** The form's values. */
   protected readonly typed = {
     selector: linkedSignal(() => this.selector() ?? ''),
-    path: linkedSignal(() => this.path() ?? ''),
+    path: linkedSignal((): string => this.listed()),
     filter: linkedSignal(() => this.filter() ?? ''),
     fields: linkedSignal(() => this.fields() ?? ''),
     devices: linkedSignal(() => this.devices() === 'true'),
   };
   /** Whether the answer belongs to the form. Otherwise an action would ignore a filter that was only typed. */
-  protected readonly isAsked = computed(() =>
-    (['selector', 'path', 'filter'] as const).every(name => this.typed[name]() === (this[name]() ?? '')),
+  protected readonly isAsked = computed(
+    () => this.typed.path() === this.listed() && (['selector', 'filter'] as const).every(name => this.typed[name]() === (this[name]() ?? '')),
   );
-  protected readonly completions = new Completions(this.typed.selector, this.typed.path);
-  protected readonly isChanging = linkedSignal(() => !!this.change());
-  protected readonly selection = computed(() => {
-    const question = this.question();
-    return async () => [...new Set((await this.bulk.matches(question)).map(({ target }) => target))];
-  });
+  protected readonly completions: Completions = new Completions(this.typed.selector, this.typed.path, computed(() => (this.change() ? this.selector() || '*' : undefined)));
 
   protected ask(): void {
     const queryParams = Object.fromEntries(Object.entries(this.typed).map(([name, value]) => [name, value() || undefined]));

@@ -14,13 +14,16 @@ import { EditGroups } from '../../ui/edit-groups';
 import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';
 import { Empty } from '../../ui/empty';
+import { Way } from '../../ui/extension';
 import { latest } from '../../ui/latest';
+import { MessagePipe } from '../../ui/message-pipe';
 import { OverwritesNote, overwritesOf } from '../../ui/overwrites-note';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { RefusalsNote } from '../../ui/refusals-note';
 import { renewal } from '../../ui/renewal';
+import { targetsInWords } from '../../ui/targets-in-words';
 import { ViolationNote } from '../../ui/violation-note';
 import { WarningsNote } from '../../ui/warnings-note';
 import { ConflictNote } from './conflict-note';
@@ -30,10 +33,10 @@ import { Cards } from '../../ui/cards';
 /** More groups are shown as one table, which has a filter. */
 const GROUPS_MAX = 12;
 
-/** The basket: what was changed, whether it can be committed, and the commit. */
+/** The basket: what was changed, whether it can be committed, and one way to send it. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditGroups, EditsTable, EffectsNote, Empty, ObjectionNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
+  imports: [AcceptEffects, Cards, CommandCard, ConfirmWithin, ConflictNote, EditGroups, EditsTable, EffectsNote, Empty, MessagePipe, ObjectionNote, OverwritesNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })
@@ -78,8 +81,27 @@ export class ChangesPage {
   protected readonly isProposal = computed(() => this.findings().diversion?.check === 'rights');
   /** Who has to approve it; empty if nobody has to, or if it goes to a branch first. */
   protected readonly approvers = computed(() => (this.isForBranch() ? '' : approvers(this.shown()?.approvalRules ?? [])));
-  protected readonly isRequest = computed(() => this.isProposal() || !!this.approvers());
-  protected readonly action = computed(() => (this.isProposal() ? 'Propose' : this.isForBranch() ? 'Push as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
+  private readonly targets = targetsInWords(computed(() => this.edits().map(({ target }) => target)));
+  private readonly ofFeatures = signal<Way[]>([]);
+  protected readonly offer = (ways: Way[]): void => this.ofFeatures.set(ways);
+  /** Git, or a missing right, leaves only one. */
+  protected readonly ways = computed((): Way[] => {
+    const way = (name: string, title: string, about: string, action: string, send: Way['send']) => ({ name, title, about, action, send, isReady: true });
+    const propose = way('propose', 'Propose', 'Another person reviews the change, and commits it.', `Propose for ${this.targets()}`, why => this.request(why, !this.isProposal()));
+    if (this.isProposal()) return [propose];
+    if (this.isForBranch()) return [way('branch', '', '', 'Push as a branch', why => this.commit(why))];
+    const seconds = this.confirmWithin();
+    const now = this.approvers()
+      ? way('now', 'Now', 'You commit it as soon as it is approved.', `Request approval for ${this.targets()}`, why => this.request(why, false))
+      : way('now', 'Now', 'All targets get it at once.', `Commit to ${this.targets()}${seconds ? ` for ${seconds / 60} minutes` : ''}`, why => this.commit(why, seconds));
+    return [now, ...this.ofFeatures(), ...(this.approvers() ? [] : [propose])];
+  });
+  protected readonly chosen = signal('now');
+  /** A chosen way that is no longer offered does not turn into another one by itself. */
+  protected readonly way = computed(() => {
+    const ways = this.ways();
+    return ways.find(({ name }) => name === this.chosen()) ?? (ways.length === 1 ? ways[0] : { ...ways[0], name: '', about: '', action: 'Choose how it is to go', isReady: false });
+  });
   /** Which branch these very changes went to, as a sentence. */
   protected readonly pushed = linkedSignal({ source: this.basket.changes, computation: () => '' });
   protected readonly checkAgain = renewal(this.review);
@@ -110,26 +132,26 @@ export class ChangesPage {
     return this.run(() => this.basket.discard());
   }
 
-  protected commit(): Promise<void> {
-    return this.run(async () => {
-      try {
-        const { transaction } = await this.basket.commit(this.comment().trim() || this.summary(), this.isForBranch() ? undefined : this.confirmWithin());
-        await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
-      } catch (error) {
-        // The server answers with a refusal also when it has pushed the branch.
-        const { branch } = Problem.from(error);
-        if (!branch) throw error;
-        this.pushed.set(`This is now on the branch ${branch}.`);
-      }
-    });
+  protected send(): Promise<void> {
+    return this.run(() => this.way().send(this.comment().trim() || this.summary()));
   }
 
-  protected requestApproval(proposes = false): Promise<void> {
-    return this.run(async () => {
-      const { id } = await this.approvals.request(this.basket.id()!, this.comment().trim() || this.summary(), proposes);
-      await this.router.navigate(['/approvals', id]);
-      await this.basket.load();
-    });
+  private async commit(comment: string, confirmWithin?: number): Promise<void> {
+    try {
+      const { transaction } = await this.basket.commit(comment, confirmWithin);
+      await this.router.navigate(transaction ? ['/history', transaction] : ['/']);
+    } catch (error) {
+      // The server answers with a refusal also when it has pushed the branch.
+      const { branch } = Problem.from(error);
+      if (!branch) throw error;
+      this.pushed.set(`This is now on the branch ${branch}.`);
+    }
+  }
+
+  private async request(comment: string, proposes: boolean): Promise<void> {
+    const { id } = await this.approvals.request(this.basket.id()!, comment, proposes);
+    await this.router.navigate(['/approvals', id]);
+    await this.basket.load();
   }
 
   private async run(action: () => Promise<unknown>): Promise<void> {

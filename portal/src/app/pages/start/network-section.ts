@@ -25,9 +25,14 @@ function selectorOf({ model, version }: Kind): string {
       <ul class="figures" [class.narrow]="kind.figures.length < 3">
         @if (kind.count > kind.targets.length || (kind.hasPorts && kind.count > 1)) {
           <li class="card">
-            <h3>
-              <a routerLink="/targets" [queryParams]="{ selector: kind.selector }">All {{ kind.count.toLocaleString('en') }}</a>
-            </h3>
+            <div class="row">
+              <h3 class="grow">
+                <a routerLink="/targets" [queryParams]="{ selector: kind.selector }">All {{ kind.count.toLocaleString('en') }}</a>
+              </h3>
+              @if (kind.hasPorts) {
+                <a class="button" routerLink="/ask" [queryParams]="{ selector: kind.selector, change: true }">Ports and lists</a>
+              }
+            </div>
             @if (kind.shares.length) {
               <tt-shares [shares]="kind.shares" />
             }

@@ -55,7 +55,8 @@ export class StartPage {
       isConnected: this.connection.state() === 'connected',
       alarms: alarms.value(),
       waiting: waitingCount() === undefined ? undefined : waitingCount()! + own,
-      hasFailed: !!(alarms.failure() ?? waiting.failure()),
+      hasFailed: !!(alarms.failure() ?? waiting.failure() ?? this.all.error()),
+      figures: this.shown()?.flatMap(({ figures }) => figures),
     });
   });
   protected readonly causes = computed(() => {

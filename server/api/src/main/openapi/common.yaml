@@ -124,4 +124,5 @@ components:
         value: {$ref: '#/components/schemas/Value'}
         insert: {type: string, enum: [first, last, before, after], description: 'The position in a list or a leaf-list that the user orders (RFC 8040): of the entry for create, update, replace and move, and of the values for add and move.'}
         point: {type: string, description: 'For before and after: the other value, or the other entry by its path or by the value of its only key.'}
+        only-existing: {type: boolean, description: 'For add and remove. The operation is left out, with a warning, where `*` as a key would leave it out: if the entry has no such leaf-list, or is a trunk that allows every VLAN.'}
         import: {type: boolean, description: 'First imports the entries that the operation refers to and only the device has, in a transaction of their own. Add, remove and insert always do that in a transaction, and need this in a change set.'}

@@ -444,6 +444,7 @@ components:
       properties:
         <<: *change-set-summary
         changes: {type: array, items: {$ref: '#/components/schemas/PlannedChange'}}
+        warnings: {type: array, items: {type: string}, description: 'Only in the answer to new operations: which of them were left out, and why.'}
     ApprovalRule:
       type: object
       required: [name, groups]

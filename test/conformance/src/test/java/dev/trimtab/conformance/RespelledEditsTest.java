@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -155,6 +156,16 @@ class RespelledEditsTest {
         assertThat(device.sets()).isEqualTo(sets);
         applied("replace", vlansOf("open"), "'value': [30], 'import': true");
         assertThat(refusal("remove", vlansOf("open"), "'value': 30")).contains("delete the whole list");
+    }
+
+    @Test
+    void onlyExistingLeavesOutAnAccessPortAndATrunkWithoutAList() {
+        JsonNode made = requireApplied(commit(Stream.of("single", "open", "access")
+                .map(port -> operation("add", vlansOf(port), "'value': 30, 'only-existing': true"))
+                .toArray(String[]::new)));
+
+        assertThat(List.of(vlans("single"), vlans("open"), vlans("access"))).containsExactly("[10,30]", "", "");
+        assertThat(made.path("warnings").toString()).contains("(open)", "(access)");
     }
 
     @Test

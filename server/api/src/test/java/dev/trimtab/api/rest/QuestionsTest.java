@@ -111,6 +111,25 @@ final class QuestionsTest {
     }
 
     @Test
+    void searchFindsWordsInTheTargetTheKeysAndTheValues() {
+        assertThat(rows(ask("admin", CLASSES, "", "&fields=qci&search=ACME+9")))
+                .containsExactly("acme/traffic-class[traffic-class-id=voice]");
+        assertThat(ask("admin", CLASSES, "", "&search=vid").json().path("count").asInt()).isEqualTo(2);
+        assertThat(rows(ask("admin", CLASSES, "", "&search=traffic"))).isEmpty();
+        assertThat(ask("admin", CLASSES, "", "&search=" + "x".repeat(201)).status()).isEqualTo(400);
+    }
+
+    @Test
+    void optionalFieldStaysEmptyWhereTheModelLacksIt() {
+        Answer answer = ask("admin", CLASSES, "qci = 9", "&count=false&fields=" + Urls.encode("colour?,qci?"));
+
+        assertThat(answer.json().path("columns").toString()).isEqualTo("[\"colour\",\"qci\"]");
+        assertThat(answer.json().findValuesAsText("qci")).containsExactly("9", "9");
+        assertThat(answer.json().has("count")).isFalse();
+        assertThat(ask("admin", CLASSES, "", "&fields=colour").status()).isEqualTo(400);
+    }
+
+    @Test
     void containerWithNothingStoredHasItsDefaults() {
         assertThat(rows(ask("admin", "/door/config", "open = true", ""))).containsExactly("probe/door/config");
         assertThat(rows(ask("admin", "/", "door/config/open != true", ""))).isEmpty();

@@ -1,5 +1,6 @@
 package dev.trimtab.queries.list;
 
+import com.google.common.collect.Iterables;
 import dev.trimtab.core.read.AnswerSource;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.TargetId;
@@ -13,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One page of the answer to a {@link RowQuestion} over many targets, in the order of targets and paths.
+ * One page of the answer to a {@link RowQuestion} over many targets, in the order of targets and paths. The entries of an ordered list keep their order.
  *
  * @param totals of all pages; only the first page has them, so that later ones need not ask every target
- * @param gaps the targets whose rows may be incomplete, by the reason. A later page has them only if it reads devices again
+ * @param gaps the targets whose rows may be incomplete, by the reason. A later page has them only if it reads devices again, or if nothing is counted
  * @param gapsOfDevices those of the reasons that leave the answer complete for the stored configuration, which was asked for
  * @param next the cursor of the next page; empty on the last one
  */
@@ -37,11 +38,21 @@ public record AnswerPage(
     /**
      * Asks targets as a principal sees them.
      *
-     *
      * @param limit 0 to count only
      * @param cursor empty for the first page
      */
     public static AnswerPage of(Inquiry inquiry, List<TargetId> targets, int limit, String cursor) {
+        return of(inquiry, targets, limit, cursor, RowSearch.NONE, true);
+    }
+
+    /**
+     * The same for the rows that a search finds.
+     *
+     * @param counts whether the first page asks every target, for its totals and gaps
+     */
+    public static AnswerPage of(
+            Inquiry inquiry, List<TargetId> targets, int limit, String cursor, RowSearch search, boolean counts) {
+        boolean hasTotals = counts && cursor.isEmpty();
         String[] after = (cursor.isEmpty() ? ":" : cursor).split(":", 2);
         if (after.length < 2) {
             throw RowQuestion.malformed("the cursor is not the 'next' of a page");
@@ -56,13 +67,14 @@ public record AnswerPage(
                 .toList();
         var results = inquiry.results(byName.stream()
                         .filter(target -> NaturalOrder.compare(target.value(), after[0]) >= 0
-                                && (rows.size() <= limit || cursor.isEmpty())))
+                                && (rows.size() <= limit || hasTotals)))
                 .iterator();
         while (results.hasNext()) {
             Map.Entry<TargetId, RowQuestion.Result> next = results.next();
             TargetId target = next.getKey();
             RowQuestion.Result result = next.getValue();
-            count += result.rows().size();
+            List<RowQuestion.Row> found = search.among(target, result.rows());
+            count += found.size();
             if (!result.gap().isEmpty()) {
                 gaps.computeIfAbsent(result.gap(), _ -> new ArrayList<>()).add(target);
                 if (result.isGapOfData() && inquiry.from() == AnswerSource.From.STORE) {
@@ -71,7 +83,7 @@ public record AnswerPage(
             }
             if (rows.size() <= limit) {
                 for (Row row : rows(
-                        target, result, target.value().equals(after[0]) ? after[1] : "", limit + 1 - rows.size())) {
+                        target, found, target.value().equals(after[0]) ? after[1] : "", limit + 1 - rows.size())) {
                     bytes += row.path().length() + row.values().toString().length();
                     WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
                     rows.add(row);
@@ -84,8 +96,8 @@ public record AnswerPage(
         return new AnswerPage(
                 inquiry.question().columns(),
                 page,
-                Optional.of(new Totals(targets.size() - skipped, count)).filter(_ -> cursor.isEmpty()),
-                cursor.isEmpty() || inquiry.readsDevices() ? gaps : Map.of(),
+                Optional.of(new Totals(targets.size() - skipped, count)).filter(_ -> hasTotals),
+                cursor.isEmpty() || !counts || inquiry.readsDevices() ? gaps : Map.of(),
                 gapsOfDevices,
                 rows.size() > limit && limit > 0
                         ? Optional.of(
@@ -103,12 +115,22 @@ public record AnswerPage(
         return skipped;
     }
 
-    private static List<Row> rows(TargetId target, RowQuestion.Result result, String after, int limit) {
-        var byPath = new TreeMap<String, RowQuestion.Row>(NaturalOrder::compare);
-        result.rows().forEach(row -> byPath.put(row.path(), row));
-        return byPath.tailMap(after, false).entrySet().stream()
+    /** If the entry of an ordered list is gone that the cursor names, that list begins again. */
+    private static List<Row> rows(TargetId target, List<RowQuestion.Row> found, String after, int limit) {
+        record Placed(String key, String path, RowQuestion.Row row) {}
+        List<Placed> all = found.stream()
+                .map(row -> {
+                    String path = row.path();
+                    return new Placed(row.orderedList().orElse(path), path, row);
+                })
+                .sorted(Comparator.comparing(Placed::key, NaturalOrder::compare))
+                .toList();
+        int last = Iterables.indexOf(all, one -> one.path().equals(after));
+        return all.stream()
+                .skip(last + 1L)
+                .filter(one -> last >= 0 || after.startsWith(one.key() + "[") || NaturalOrder.compare(one.key(), after) > 0)
                 .limit(limit)
-                .map(row -> new Row(target, row.getKey(), row.getValue().values()))
+                .map(one -> new Row(target, one.path(), one.row().values()))
                 .toList();
     }
 }

@@ -53,7 +53,7 @@ final class ModelQuestion {
                 ? Optional.empty()
                 : Optional.of(
                         new FilterParser(list, filterText, name -> tested.computeIfAbsent(name, this::leaf)).filter());
-        (fields.isEmpty() ? tested.keySet() : fields).forEach(name -> columns.put(name, leaf(name)));
+        (fields.isEmpty() ? tested.keySet() : fields).forEach(this::addColumn);
         comparedState = filter.stream()
                 .flatMap(ModelQuestion::compared)
                 .filter(LeafPath::isState)
@@ -88,6 +88,22 @@ final class ModelQuestion {
             }
         }
         return found;
+    }
+
+    /** A field without the sign that makes it optional. */
+    static String nameOf(String field) {
+        return field.endsWith("?") ? field.substring(0, field.length() - 1) : field;
+    }
+
+    private void addColumn(String field) {
+        String name = nameOf(field);
+        try {
+            columns.put(name, leaf(name));
+        } catch (FailureException e) {
+            if (name.equals(field)) {
+                throw e;
+            }
+        }
     }
 
     private LeafPath leaf(String name) {
@@ -243,6 +259,13 @@ final class ModelQuestion {
                 path = path.child(container);
             }
             return path.toString();
+        }
+
+        @Override
+        public Optional<String> orderedList() {
+            return list.schema().orderedByUser()
+                    ? Optional.of(sight.path(entry).parent().child(list.path().elements().getLast().name()).toString())
+                    : Optional.empty();
         }
 
         @Override

@@ -62,6 +62,11 @@ public final class RowQuestion {
         /** Returns the values by the names of their columns. A leaf without a value is left out. */
         Map<String, String> values();
 
+        /** Returns the list that has it, if users decide the order of that. */
+        default Optional<String> orderedList() {
+            return Optional.empty();
+        }
+
         /** Returns the value of one column. */
         default @Nullable String value(String column) {
             return values().get(column);
@@ -72,7 +77,8 @@ public final class RowQuestion {
      * Checks what does not depend on a model.
      *
      * @param filter a {@link Filter}; empty for all entries
-     * @param fields the leaves to show, with commas between them; empty for those of the filter
+     * @param fields the leaves to show, with commas between them; empty for those of the filter. One that ends
+     *     with ? stays empty in a model that lacks it
      * @throws FailureException with {@code Malformed}
      */
     public RowQuestion(String path, String filter, String fields) {
@@ -152,7 +158,9 @@ public final class RowQuestion {
 
     /** The names of the columns; none before a model was found that it fits. */
     public List<String> columns() {
-        return byModel.values().stream().findAny().map(ModelQuestion::columns).orElse(fields);
+        return fields.isEmpty()
+                ? byModel.values().stream().findAny().map(ModelQuestion::columns).orElse(fields)
+                : fields.stream().map(ModelQuestion::nameOf).distinct().toList();
     }
 
     /** From the stored configuration and the state that was reported last. No device is asked. */

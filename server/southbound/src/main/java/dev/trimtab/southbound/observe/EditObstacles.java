@@ -51,6 +51,16 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
                 .toList();
     }
 
+    /** The edits of leaf-lists that their entries do not have. A VLAN would turn an access port into a trunk. */
+    public List<Obstacle> absentLists(Predicate<Operation> isJudged) {
+        String summary = "the entry has no such list of values yet";
+        return edits.stream()
+                .filter(edit -> edit.operation() instanceof Operation.Values && isJudged.test(edit.operation()))
+                .filter(edit -> device.read(edit.at().id()).isEmpty() && present.read(edit.at().id()).isEmpty())
+                .map(edit -> new Obstacle(edit.operation(), edit.at().path(), summary, summary))
+                .toList();
+    }
+
     /** Whether the edits leave none of the configured values in such a list, so that the device's other ones decide. */
     boolean emptiesRestriction() {
         return byList().entrySet().stream()

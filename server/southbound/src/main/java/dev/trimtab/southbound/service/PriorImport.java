@@ -57,19 +57,21 @@ final class PriorImport {
     PriorImports.Plan plan(Function<BackendController, DeviceConfiguration> read) {
         if (device == null) {
             judge(obstaclesAt(present).restrictions(), edits.isMatched());
+            judge(absentLists(present), _ -> true);
             return result(List.of());
         }
         Set<Path> partial = Set.copyOf(device.records().partial().paths());
         Set<Path> shared = Set.copyOf(device.records().memory().paths(DeviceMemory.Kind.SHARED));
         MissingNodes missing = missing(partial, shared);
-        if (edits.patterns().isEmpty() && !missing.mayConcernDevice()) {
+        boolean mustRead = !edits.patterns().isEmpty() || !absentLists(present).isEmpty();
+        if (!mustRead && !missing.mayConcernDevice()) {
             return result(List.of());
         }
         DeviceConfiguration found;
         try {
             found = read.apply(device);
         } catch (FailureException e) {
-            if (edits.patterns().isEmpty() && !missing.needsDevice()) {
+            if (!mustRead && !missing.needsDevice()) {
                 return result(List.of()); // delivery judges the edits when the device answers
             }
             throw refusal((edits.patterns().isEmpty() ? "the change" : "*") + " depends on what the device of target "
@@ -107,10 +109,15 @@ final class PriorImport {
         return new EditObstacles(present, shown, ResolvedEdit.all(standing().toList(), shown));
     }
 
+    private List<Obstacle> absentLists(TargetSnapshot shown) {
+        return obstaclesAt(shown).absentLists(edits.isMatched());
+    }
+
     private void judge(TargetSnapshot shown, List<TargetSnapshot> sent) {
         edits.patterns().forEach(pattern -> requireAllReached(pattern, shown));
         EditObstacles obstacles = obstaclesAt(shown);
         judge(obstacles.restrictions(), edits.isMatched());
+        judge(absentLists(shown), _ -> true);
         judge(obstacles.partsOfRanges(), _ -> false);
         List<Obstacle> absent = obstacles.absentEntries(
                 edits::imports,

@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.data;
 
 import static dev.trimtab.api.rest.http.Dtos.each;
 
+import dev.trimtab.queries.list.RowSearch;
 import com.google.common.collect.AbstractSequentialIterator;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
@@ -39,6 +40,7 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
         Query query = call.query();
         var question =
                 new RowQuestion(query.path("path").toString(), query.text("filter", ""), query.text("fields", ""));
+        var search = RowSearch.of(query.text("search", ""));
         List<TargetId> targets = reads.select(call.principal(), query.requiredSelector());
         boolean areAllLoaded = Collections.disjoint(Set.copyOf(reads.loading(call.principal())), targets);
         var inquiry = new Inquiry(
@@ -48,7 +50,7 @@ public record QuestionResource(ReadService reads, AnswerSource source) {
                 source,
                 query.truth("devices", false) ? AnswerSource.From.DEVICE : AnswerSource.From.STORE);
         send(call, false, (limit, cursor) -> {
-            var page = AnswerPage.of(inquiry, targets, limit, cursor);
+            var page = AnswerPage.of(inquiry, targets, limit, cursor, search, query.truth("count", true));
             if (cursor.isEmpty() && areAllLoaded && question.misfitOfAll().isPresent()) {
                 throw Json.malformed(question.misfitOfAll().orElseThrow());
             }

@@ -80,9 +80,10 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         if (!request.mistakes().isEmpty()) {
             throw TransactionWrites.refusal(request, TransactionWrites.MALFORMED, List.of());
         }
-        importFirst(call, request);
+        request = importFirst(call, request);
         try {
-            return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
+            return whole(call, sets.add(call.principal(), call.param("id"), request.all()))
+                    .withWarnings(request.warnings().isEmpty() ? null : request.warnings());
         } catch (MistakesException e) {
             if (e.failure() instanceof Failure.Denied(String reason)) {
                 RequestAudit.note(ctx, reason);
@@ -91,14 +92,14 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         }
     }
 
-    /** A draft commits an import only if each operation that needs one asks for it. */
-    private void importFirst(Call<?> call, TransactionRequest request) {
+    /** A draft commits an import only if each operation that needs one asks for it. Returns what is not skipped. */
+    private TransactionRequest importFirst(Call<?> call, TransactionRequest asked) {
         Principal principal = call.principal();
         var _ = sets.require(principal, call.param("id"));
         ImportFirst first = changes.importFirst();
-        List<PriorImports.Import> needed = first.imports()
-                .of(principal, new SmallEdits(request.all(), request.imports()))
-                .imports();
+        PriorImports.Plan plan = first.imports().of(principal, asked.edits(List.of()));
+        TransactionRequest request = asked.after(plan);
+        List<PriorImports.Import> needed = plan.imports();
         List<Operation> unasked = request.all().stream()
                 .filter(request.imports().negate().and(SmallEdits::isRelative))
                 .toList();
@@ -111,6 +112,7 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         if (!needed.isEmpty()) {
             var _ = first.commit(new Changes.Request(principal, List.of(), Map.of(), changes.options(call)), needed);
         }
+        return request;
     }
 
     /** Takes out the changes at or below a path. */

@@ -62,6 +62,7 @@ public record TransactionRequest(
         /** It imports first what only a device has. */
         IMPORTING,
         SELECTOR,
+        /** It has a wildcard, or is to be left out where one would be. */
         WILDCARD,
         /** It leaves out some of what it has matched. */
         SKIPPING
@@ -69,7 +70,7 @@ public record TransactionRequest(
 
     private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment", "verify");
     private static final Set<String> OPERATION_MEMBERS =
-            Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import");
+            Set.of("operation", "target", "selector", "path", "value", "insert", "point", "import", "only-existing");
 
     /**
      * Reads a body.
@@ -106,6 +107,12 @@ public record TransactionRequest(
                 wrong.add("'import' is neither true nor false");
             } else if (json.path("import").asBoolean()) {
                 traits.put(Trait.IMPORTING, number);
+            }
+            if (json.has("only-existing")
+                    && !(json.path("only-existing").isBoolean() && operation instanceof Operation.Values)) {
+                wrong.add("'only-existing' is true or false, and only for add and remove");
+            } else if (json.path("only-existing").asBoolean()) {
+                traits.put(Trait.WILDCARD, number);
             }
             if (operation == null || !wrong.isEmpty()) {
                 mistakes.put(number, wrong);

@@ -56,6 +56,11 @@ final class ConfigChange extends OnTargets {
     }
 
     @Override
+    public boolean hasGivenOrder() {
+        return poll.order().isOfPlaces();
+    }
+
+    @Override
     public boolean isSuperseded() {
         return false;
     }

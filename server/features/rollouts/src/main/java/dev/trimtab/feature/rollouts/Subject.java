@@ -112,4 +112,9 @@ interface Subject {
 
     /** A poll reads every member, so many are polled less often. */
     Duration pollInterval();
+
+    /** Whether its author has listed the members, so that the waves take them in that order. */
+    default boolean hasGivenOrder() {
+        return false;
+    }
 }
