@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Then all nodes are lost, and the same holds of the cluster that is restored.
  *
  * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, {@code -Dtrimtab.faults.minutes=M} ends it earlier, and
- * {@code -Dtrimtab.faults.only=REGEX} selects faults. With {@code -Dtrimtab.faults.from=CHECKOUT} the nodes begin with that built release, and
+ * {@code -Dtrimtab.faults.only=REGEX} selects faults. {@code -Dtrimtab.faults.paced=true} gives a thorough run the usual run's lighter load. With {@code -Dtrimtab.faults.from=CHECKOUT} the nodes begin with that built release, and
  * the first round upgrades them, if rolling restarts are selected. After a failure the nodes' logs and threads stay in the folder that is printed.
  */
 @Tag("integration")

@@ -41,7 +41,8 @@ final class RegisterClients implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LEAF = "/traffic-class[traffic-class-id=register]/description";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
+    private static final boolean IS_FULL_LOAD = Scale.isThorough() && !Boolean.getBoolean("trimtab.faults.paced");
+    private static final int PAUSE_FACTOR = IS_FULL_LOAD ? 1 : 3;
 
     /** Writes resume within this time, which is 15 s with the default election timeout. The usual run must pass on the slowest machine. */
     private static final Duration PROMISE =
@@ -211,7 +212,7 @@ final class RegisterClients implements AutoCloseable {
 
     /** On a slow machine the full load leaves a starting node almost no processor time. The thorough run keeps it up. */
     void throttleWhile(Runnable work) {
-        pauseFactor = Scale.isThorough() ? 1 : 16;
+        pauseFactor = IS_FULL_LOAD ? 1 : 16;
         try {
             work.run();
         } finally {
