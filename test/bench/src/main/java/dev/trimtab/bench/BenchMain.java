@@ -91,6 +91,9 @@ public final class BenchMain {
         if (isAsked(names, "alarm.")) {
             new AlarmBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "grid.")) {
+            new GridBench(folder).run(show);
+        }
         if (isAsked(names, "map.")) {
             new MapBench(folder).run(show);
         }
