@@ -113,6 +113,7 @@ const OWN: Record<string, string[]> = {
     'route targets/:target/rollouts/:id',
     'view Rollouts',
     'card start',
+    'card alarm',
     'card transaction',
     'card commit',
   ],

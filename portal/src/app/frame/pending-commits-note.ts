@@ -3,6 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Events } from '../api/events';
 import { PendingCommit, PendingCommits } from '../api/pending-commits';
 import { Attempt } from '../ui/attempt';
+import { EXTENSIONS } from '../ui/extension';
 import { latest } from '../ui/latest';
 import { Pill } from '../ui/pill';
 import { ProblemNote } from '../ui/problem-note';
@@ -32,6 +33,12 @@ const DAY_SECONDS = 86_400;
       <tt-problem [error]="error" />
     }
     @for (commit of shown(); track commit.id + commit.targets[0]) {
+      @if (!commit.problem && checkOf(commit); as page) {
+        <section class="card row" [attr.aria-label]="'Commit ' + commit.id + ' is being checked'">
+          <tt-pill tone="waiting">checking</tt-pill>
+          <span class="grow"><a [routerLink]="page">A change</a> by {{ commit.principal }} is being checked, and locks {{ commit.targets.join(', ') }}. Nobody needs to confirm it.</span>
+        </section>
+      } @else {
       <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
         <div class="row">
           <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
@@ -61,11 +68,13 @@ const DAY_SECONDS = 86_400;
           <p class="soft">{{ commit.problem }}</p>
         }
       </section>
+      }
     }
   `,
 })
 export class PendingCommitsNote {
   private readonly api = inject(PendingCommits);
+  private readonly extensions = inject(EXTENSIONS);
   private readonly commits = resource({ loader: ({ abortSignal }) => this.api.list(abortSignal) });
   private readonly renew = renewal(this.commits);
   private readonly now = signal(Date.now());
@@ -77,6 +86,10 @@ export class PendingCommitsNote {
     effect(() => this.shown() && this.now.set(Date.now()));
     refresh(() => this.shown()?.length && this.now.set(Date.now()), 500);
     refresh(() => this.shown()?.length && this.renew()); // no event tells of a confirmation
+  }
+
+  protected checkOf({ id }: PendingCommit): string[] | undefined {
+    return this.extensions.map(({ checksCommit }) => checksCommit?.(id)).find(Boolean);
   }
 
   protected left(commit: PendingCommit): string {

@@ -27,6 +27,8 @@ export interface Extension {
   home?: (http: Http) => Promise<string | undefined>;
   /** The device and port at the other end of each cable of some targets, by the target and the path of its port with a space between them. */
   neighbours?: (http: Http, targets: string[]) => Promise<Map<string, string>>;
+  /** The page of a commit that it confirms or undoes itself, so that nobody is asked to. */
+  checksCommit?: (id: string) => string[] | undefined;
   /** Selects its own from the change requests that wait for this person. */
   waiting?: (requests: Approval[]) => WaitingItem[];
 }
@@ -88,6 +90,7 @@ export type Slot =
   | 'start' // below what waits; no inputs
   | 'figure' // the sum of a measured leaf; inputs `target`, `title`, and `path` as text
   | 'node-top' // inputs `target` and `path`
+  | 'device' // at the top of a device's page; input `target`
   | 'node-values' // above a node's values; the same inputs
   | 'row' // beside the name of an entry in a table; inputs `target`, the list's `path`, `entry`, and the page's `entries`
   | 'selection' // below the buttons for the ticked entries of a list; inputs `target` and `entries`

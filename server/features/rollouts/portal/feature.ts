@@ -14,9 +14,12 @@ export const FEATURE: Extension = {
   menu: [{ name: 'Rollouts', link: '/rollouts', lists: '/api/v1/rollouts', group: 'Operate', rank: 35, words: 'waves templates' }],
   model: 'lifecycle',
   targetViews: [{ name: 'Rollouts', icon: 'steps', route: ['rollouts'] }],
+  checksCommit: id => (id.startsWith('rollout-') ? ['/rollouts', id.slice('rollout-'.length)] : undefined),
   cards: [
     { slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) },
     { slot: 'transaction', load: () => import('./transaction-verification').then(m => m.TransactionVerification) },
+    { slot: 'alarm', load: () => import('./alarm-losses').then(m => m.AlarmLosses) },
+    { slot: 'device', load: () => import('./device-losses').then(m => m.DeviceLosses) },
     { slot: 'commit', load: () => import('./start-rollout').then(m => m.StartRollout) },
   ],
 };

@@ -5,6 +5,7 @@ import { Rollouts, Standing, Wave } from './rollouts-api';
 import { SYSTEM } from '@portal/api/targets';
 import { INSTANCES } from '@portal/api/workflows';
 import { child, Path } from '@portal/model/path';
+import { TargetFigures } from '@portal/network/target-figures';
 import { Ago } from '@portal/ui/ago';
 import { Attempt } from '@portal/ui/attempt';
 import { Crumbs } from '@portal/ui/crumbs';
@@ -23,11 +24,13 @@ import { VerificationTable } from './verification';
 const PACE = 1000;
 /** In a wave with more clusters, those that need somebody are listed first. */
 const CLUSTERS_MAX = 50;
+/** The figures of each target are a request. */
+const FIGURES_MAX = 4;
 
 /** One rollout with its waves, live. */
 @Component({
   selector: 'tt-rollout',
-  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, UndoRollout, VerificationTable],
+  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, TargetFigures, UndoRollout, VerificationTable],
   templateUrl: './rollout.html',
   styles: `
     .card,
@@ -36,6 +39,18 @@ const CLUSTERS_MAX = 50;
     }
     .wave > :is(.row, p) {
       padding: 10px 10px 4px;
+    }
+    .story {
+      margin-block: 6px;
+      font-size: 17px;
+      overflow-wrap: anywhere;
+    }
+    .live {
+      margin-block: 16px -8px;
+    }
+    .live:not(:has(+ * .figure)),
+    tt-target-figures:not(:has(.figure)) {
+      display: none;
     }
     table {
       table-layout: fixed;
@@ -67,7 +82,18 @@ export class RolloutPage {
     loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
   });
   protected readonly shown = latest(this.rollout, this.id);
-  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(wave => summarized(wave, this.goal(wave))));
+  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(wave => ({ ...summarized(wave, this.goal(wave)), isChecking: !!this.shown()?.verified && ['deploying', 'soaking'].includes(wave.status) })));
+  /** The state of a running check in words; empty without one. The page is read each second. */
+  protected readonly checking = computed(() => {
+    const one = this.shown();
+    if (one?.status !== 'running' || !this.waves().some(({ isChecking }) => isChecking)) return '';
+    const seconds = one.soakEnds ? Math.ceil((Date.parse(one.soakEnds) - Date.now()) / 1000) : 0;
+    return seconds > 0 ? `Checking, ${seconds > 120 ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`} left` : 'Checking';
+  });
+  /** The targets whose figures are shown while they are checked. */
+  protected readonly watched = computed(() =>
+    this.waves().flatMap(({ isChecking, listed }) => (isChecking ? listed.map(({ name }) => this.targetOf(name)) : [])).slice(0, FIGURES_MAX),
+  );
   protected readonly isOfClusters = computed(() => this.target() !== SYSTEM);
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   protected readonly maySteer = computed(() => this.write() === 'all' && !this.shown()?.ended);

@@ -53,6 +53,10 @@ export class Rollouts {
     return this.http.get(url('/api/v1/transactions/{index}/verification', { index }), undefined, signal);
   }
 
+  async losses(target: string, signal?: AbortSignal): Promise<AnswerOf<'/api/v1/targets/{target}/losses', 'get'>['losses']> {
+    return (await this.http.get(url('/api/v1/targets/{target}/losses', { target }), undefined, signal)).losses;
+  }
+
   previewUndo(id: string): Promise<AnswerOf<'/api/v1/rollouts/{id}/undo/preview', 'post'>> {
     return this.http.post(url('/api/v1/rollouts/{id}/undo/preview', { id }));
   }

@@ -5,6 +5,7 @@ import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
 import { labelSelector } from '../../model/labels';
 import { Ago } from '../../ui/ago';
+import { Cards } from '../../ui/cards';
 import { ChangeTitle } from '../../ui/change-title';
 import { latest } from '../../ui/latest';
 import { refresh } from '../../ui/refresh';
@@ -20,7 +21,7 @@ const WORKFLOW_INSTANCE = / \(\S+ [0-9a-f]{20} for [^()]+\)$/;
 /** The address, labels, drift and last changes of a device. Other targets show nothing. */
 @Component({
   selector: 'tt-device-cards',
-  imports: [Ago, ChangeTitle, DriftCard, RouterLink],
+  imports: [Ago, Cards, ChangeTitle, DriftCard, RouterLink],
   templateUrl: './device-cards.html',
   styles: `
     .catalogue {

@@ -254,6 +254,36 @@ paths:
           description: The comparison, as far as you may read its targets.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Verification'}}
+  /api/v1/targets/{target}/losses:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listLosses
+      x-right: known
+      tags: [rollouts]
+      summary: List the routing neighbours and LAG members that a target has lost
+      responses:
+        <<: *read-one
+        '200':
+          description: The entries that have worked and no longer do, as far as you may read them. They are the cause of the alarm neighbour-lost.
+          content:
+            application/json:
+              schema:
+                title: Losses
+                type: object
+                required: [working, losses]
+                properties:
+                  working: {type: integer, description: How many entries are watched and not lost.}
+                  losses:
+                    type: array
+                    items:
+                      title: Loss
+                      type: object
+                      required: [what, path, state, since]
+                      properties:
+                        what: {type: string, description: 'The title of its list, such as BGP neighbours up.'}
+                        path: {type: string}
+                        state: {type: string, description: 'What it was at the loss, such as down or gone.'}
+                        since: {type: string, format: date-time}
 
 components:
   schemas:
@@ -263,6 +293,7 @@ components:
       properties:
         transaction: {type: integer, format: int64}
         rollout: {type: string, description: The id of the rollout that has made it.}
+        summary: {type: string, description: 'What has happened to the first thing that was lost, in one or two sentences.'}
         outcome:
           type: string
           enum: [passed, failed, recovered, not-recovered]
@@ -366,6 +397,8 @@ components:
         transactions: {type: array, items: {type: integer, format: int64}, description: 'Those of a change or a template, the oldest first. Not in a list of rollouts.'}
         warnings: {type: array, items: {type: string}, description: Only in the answer to the start of a change.}
         verification: {$ref: '#/components/schemas/Verification'}
+        verified: {type: boolean, description: 'True if a health check compares each wave with the time before it. Not in a list of rollouts.'}
+        soakEnds: {type: string, format: date-time, description: 'When the present wave has settled, if it is soaking. Not in a list of rollouts.'}
         undoes: {type: string, description: The id of the rollout that this one undoes.}
         undo:
           title: RolloutUndo

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * <p>A verified change reads three more members of {@code standard-hints.json}. {@code count} names a leaf with the number of an entry's
  * prefixes, or the state of an inner list without keys. {@code transitions} names counters, each with the most that one fall adds to
- * it. {@code since} names the time at which the entry came up.
+ * it. {@code since} names the time at which the entry came up. {@code alarm-on-loss} is the default of that hint.
  */
 public final class StandardHints {
     private static final JsonNode STANDARD = Hints.file("standard-hints.json");

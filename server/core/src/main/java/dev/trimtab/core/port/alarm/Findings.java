@@ -1,5 +1,7 @@
 package dev.trimtab.core.port.alarm;
 
+import java.util.Optional;
+import java.time.Instant;
 import java.util.function.Predicate;
 
 /** Collects the findings of one check. Each of its alarms that it neither raises nor keeps is cleared. */
@@ -26,4 +28,9 @@ public interface Findings {
 
     /** Whether the alarm is raised now; for hysteresis. */
     boolean isRaised(AlarmId id);
+
+    /** When an operator has closed the alarm, whether it has cleared since or not; empty if it is not closed. */
+    default Optional<Instant> closedAt(AlarmId id) {
+        return Optional.empty();
+    }
 }

@@ -154,6 +154,15 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
                         new Failure.NotFound("transaction " + transaction + " has no verification").asException());
     }
 
+    /** Whether the waves of a rollout are verified. */
+    boolean verifies(String rollout) {
+        return subjects.orders
+                .find(rollout)
+                .filter(order -> order.watchOrNone().verify() != null
+                        || (order.policy() != null && new Policy(order.policy()).health().isPresent()))
+                .isPresent();
+    }
+
     /** The result of a rollout's last wave that has one. */
     Optional<VerificationDto> of(Principal reader, Rollout rollout) {
         return shown(reader, subjects.verifications.of(rollout));

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.workflow.Effect;
@@ -140,6 +141,11 @@ public final class Progress {
                         : instance.state().context())
                 .path(name)
                 .asText();
+    }
+
+    /** When the soak time of the present wave ends; empty unless it has begun. */
+    Optional<Instant> soakEnd() {
+        return Optional.ofNullable(memo.path("soakEnds").textValue()).map(Instant::parse);
     }
 
     boolean isCancelled() {

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.core.port.alarm.AlarmId;
+import java.time.Instant;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -38,7 +40,7 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
     private static final AlarmType NOT_RECOVERED = new AlarmType(
             "not-recovered",
             "It worked before a change that is undone. Repair it, or close this alarm. It clears after a week.");
-    static final Set<String> NAMES = Set.of(STALLED.name(), WENT_BACK.name(), NOT_RECOVERED.name());
+    static final Set<String> NAMES = Set.of(STALLED.name(), WENT_BACK.name(), NOT_RECOVERED.name(), LossAlarms.LOST.name());
     private static final int BROKEN_MAX = 20;
 
     /** In the memo of a step that waits for a hold, a window or the soak time. */
@@ -72,15 +74,27 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                         key(new Progress(instance)),
                         instance,
                         BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
-        newest.values().stream()
-                .flatMap(instance -> finding(new Progress(instance)).stream())
-                .forEach(findings::raise);
+        newest.values()
+                .forEach(instance -> finding(new Progress(instance)).ifPresent(finding -> raise(finding, instance, findings)));
         unrecovered()
                 .forEach(result -> result.stillBroken().stream()
                         .filter(one ->
                                 targets.settings(new TargetId(one.target())).isPresent())
                         .limit(BROKEN_MAX)
                         .forEach(one -> findings.raise(finding(result, one))));
+    }
+
+    /** A rollout that has gone back is over, so closing its alarm clears that. The list remembers the closing for a day. */
+    private void raise(Finding finding, Instance instance, Findings findings) {
+        Instant ended = instance.ended();
+        AlarmId id = finding.id();
+        boolean isOver = ended != null
+                && id.type().equals(WENT_BACK.name())
+                && (findings.closedAt(id).filter(ended::isBefore).isPresent()
+                        || (!findings.isRaised(id) && clock.instant().isAfter(ended.plus(Duration.ofDays(1)))));
+        if (!isOver) {
+            findings.raise(finding);
+        }
     }
 
     /** The results of the last week in which something has not worked since the undo. */
@@ -135,13 +149,27 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                         .filter(ended ->
                                 !progress.isCancelled() && clock.instant().isBefore(ended.plus(REMEMBERED)))
                         .filter(_ -> !hasLostItsTarget(progress))
-                        .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
+                        .map(_ -> ofLoss(progress).orElseGet(() -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why)));
             case RUNNING, GOING_BACK ->
                 unplannedWait(instance)
                         .map(what -> finding(progress, STALLED, Severity.MINOR, "waits for " + what)
                                 .after(STALLED_AFTER));
             default -> Optional.empty();
         };
+    }
+
+    /** The alarm of a verified change is at what it has broken, so that its text may name that. */
+    private Optional<Finding> ofLoss(Progress progress) {
+        String id = progress.instance().id();
+        return progress.rollout()
+                .flatMap(verifications::of)
+                .flatMap(result -> result.firstLoss()
+                        .filter(lost -> targets.settings(new TargetId(lost.target())).isPresent())
+                        .map(lost -> new Finding(
+                                        WENT_BACK.at(Resource.of(new TargetId(lost.target()), Path.parse(lost.path())), id),
+                                        Severity.MINOR,
+                                        result.story(lost))
+                                .mendedAt("/rollouts/" + id)));
     }
 
     private boolean hasLostItsTarget(Progress progress) {

@@ -249,6 +249,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, Undos undos, HealthChec
                 .withVerification(ofTargets
                         .flatMap(one -> checks.of(call.principal(), one))
                         .orElse(null))
+                .withVerified(checks.verifies(progress.instance().id()) ? true : null)
+                .withSoakEnds(progress.soakEnd().orElse(null))
                 .withWaves(each(undos.waves(call.principal(), progress, undone), RolloutResource::wave));
     }
 

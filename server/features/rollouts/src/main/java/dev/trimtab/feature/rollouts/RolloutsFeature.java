@@ -1,5 +1,9 @@
 package dev.trimtab.feature.rollouts;
 
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.feature.rollouts.health.HealthReport;
+import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.FeaturePorts;
@@ -39,6 +43,7 @@ public final class RolloutsFeature implements Feature {
     private final Ownership ownership;
     private final Rollouts all;
     private final RolloutAlarms own;
+    private final LossAlarms losses;
     private final List<AlarmSource> alarms;
 
     public RolloutsFeature(
@@ -54,7 +59,8 @@ public final class RolloutsFeature implements Feature {
         orders = new Orders(kernel, subjects);
         all = new Rollouts(kernel, workflows, ownership, subjects);
         own = new RolloutAlarms(workflows, kernel.targets(), subjects.verifications, kernel.clock());
-        alarms = List.of(new ReleaseAlarms(kernel.targets()), own);
+        losses = new LossAlarms(kernel, backends);
+        alarms = List.of(new ReleaseAlarms(kernel.targets()), own, losses);
     }
 
     @Override
@@ -119,6 +125,10 @@ public final class RolloutsFeature implements Feature {
                 api);
         api.changes().use(rollouts);
         routes.answer(RolloutsApi.GET_VERIFICATION, rollouts::verification);
+        routes.answer(RolloutsApi.LIST_LOSSES, call -> {
+            TargetId target = ModelRequest.target(call.param("target"));
+            return HealthReport.losses(orders.kernel().reads().read(call.principal(), Action.READ, target), losses.at(target));
+        });
         routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
         routes.answer(RolloutsApi.START_CHANGE_ROLLOUT, rollouts::startChange);

@@ -48,7 +48,7 @@ final class SoakGate {
         return broken().or(() -> unknown.stream().findFirst());
     }
 
-    /** Looks at the alarms that are raised, or have been since a time. Closed and shelved ones do not count. */
+    /** Looks at the alarms that are raised, or have been since a time. Closed and shelved ones do not count, and a health check judges lost neighbours itself. */
     SoakGate alarms(Instant since) {
         if (!gate.has("alarms")) {
             return this;
@@ -77,6 +77,7 @@ final class SoakGate {
             if (targets.contains(target)
                     && Severity.of(severity).isAbove(allowed)
                     && !RolloutAlarms.isAboutRollouts(type)
+                    && !(type.equals(LossAlarms.LOST.name()) && gate.has("health") && ownTargets.contains(target))
                     && !isBeneath(alarm, target)
                     && counts(alarm, since)) {
                 broken.add(target + " has a " + severity + " alarm " + type);

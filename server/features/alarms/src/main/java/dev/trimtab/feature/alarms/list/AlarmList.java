@@ -102,6 +102,12 @@ public final class AlarmList {
         return alarm != null && alarm.isRaised();
     }
 
+    synchronized Optional<Instant> closedAt(AlarmId id) {
+        return Optional.ofNullable(alarms.get(id))
+                .filter(Alarm::isClosed)
+                .map(alarm -> alarm.operatorChanges().getLast().time());
+    }
+
     /** Takes what the source of these types has found. */
     synchronized void update(Set<String> types, Debounce debounce, Check check) {
         Map<AlarmId, Alarm> own = Maps.filterKeys(alarms, id -> id != null && types.contains(id.type()));

@@ -1,5 +1,8 @@
 package dev.trimtab.feature.alarms.list;
 
+import java.util.function.Function;
+import java.util.Optional;
+import java.time.Instant;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.model.TargetId;
@@ -22,10 +25,16 @@ final class Check extends KeptAlarms {
     private final List<Causes.Link> links = new ArrayList<>();
     private final List<Predicate<AlarmId>> keptUntilClosed = new ArrayList<>();
     private final Predicate<AlarmId> isRaised;
+    private final Function<AlarmId, Optional<Instant>> closedAt;
     private boolean hasOverflowed;
 
     Check(Predicate<AlarmId> isRaised) {
+        this(isRaised, _ -> Optional.empty());
+    }
+
+    Check(Predicate<AlarmId> isRaised, Function<AlarmId, Optional<Instant>> closedAt) {
         this.isRaised = isRaised;
+        this.closedAt = closedAt;
     }
 
     /** Beyond the limit each target still gets a few, so that one cannot hide the faults of all others. */
@@ -62,6 +71,11 @@ final class Check extends KeptAlarms {
     @Override
     public boolean isRaised(AlarmId id) {
         return isRaised.test(id);
+    }
+
+    @Override
+    public Optional<Instant> closedAt(AlarmId id) {
+        return closedAt.apply(id);
     }
 
     Map<AlarmId, Finding> found() {

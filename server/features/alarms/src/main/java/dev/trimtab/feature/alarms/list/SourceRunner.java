@@ -105,7 +105,7 @@ final class SourceRunner implements Controller {
 
     /** Returns whether the source has no findings and no raised alarms, and so no delay that could end. */
     boolean check() throws InterruptedException {
-        var check = new Check(list::isRaised);
+        var check = new Check(list::isRaised, list::closedAt);
         Set<TargetId> loading = Set.copyOf(targets.loading());
         try {
             check.keep(id -> loading.contains(id.target()));

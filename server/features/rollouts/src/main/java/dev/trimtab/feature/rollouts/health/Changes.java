@@ -72,7 +72,7 @@ public record Changes(Map<String, List<Edit>> byTarget) {
                 .anyMatch(node -> !node.isRoot() && covers(node, entry));
     }
 
-    private static Optional<Path> portOfMember(Path entry) {
+    static Optional<Path> portOfMember(Path entry) {
         return Optional.of(entry.elements())
                 .filter(all -> !all.isEmpty() && name(all.getFirst()).equals("lacp"))
                 .map(all -> all.getLast().keys().get("interface"))

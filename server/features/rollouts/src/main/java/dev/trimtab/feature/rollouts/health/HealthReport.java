@@ -1,5 +1,8 @@
 package dev.trimtab.feature.rollouts.health;
 
+import java.util.Objects;
+import dev.trimtab.contract.rollouts.LossDto;
+import dev.trimtab.contract.rollouts.LossesDto;
 import com.google.common.collect.Maps;
 import com.google.common.math.IntMath;
 import dev.trimtab.api.rest.http.Dtos;
@@ -168,6 +171,18 @@ public final class HealthReport {
                 .toList();
     }
 
+    /** The lost entries of a target that its reader sees. */
+    public static LossesDto losses(VisibleTarget target, Losses losses) {
+        var seen = new Losses(Map.copyOf(Maps.filterKeys(losses.entries(), path -> target.visibility().seesAllOf(Path.parse(path)))));
+        return new LossesDto(seen.entries().size() - seen.lost().size(), new TreeMap<>(seen.lost()).entrySet().stream()
+                .map(one -> new LossDto(
+                        one.getValue().title(),
+                        one.getKey(),
+                        Objects.requireNonNull(one.getValue().state()),
+                        Objects.requireNonNull(one.getValue().since())))
+                .toList());
+    }
+
     /** Returns no report to a reader who sees none of the targets. */
     public Optional<VerificationDto> of(Verification result) {
         Map<String, VerifiedTotalDto> totals = new TreeMap<>();
@@ -204,6 +219,11 @@ public final class HealthReport {
                                 differences,
                                 result.isCut() || hidesLoss,
                                 unwatched(result.gaps()))
+                        .withSummary(result.differences().stream()
+                                .filter(one -> one.verdict().counts() && sees(one.target(), one.kind(), one.source(), one.path()))
+                                .findFirst()
+                                .map(result::story)
+                                .orElse(null))
                         .withCreated(Dtos.nullIfEmpty(created))
                         .withUnconfirmedUndo(Dtos.nullIfEmpty(result.unconfirmedUndo().stream()
                                 .map(target -> visibility.apply(target).isPresent()

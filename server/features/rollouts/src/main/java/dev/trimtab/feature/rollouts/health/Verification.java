@@ -1,5 +1,7 @@
 package dev.trimtab.feature.rollouts.health;
 
+import dev.trimtab.model.Path;
+import java.util.Optional;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Gap;
@@ -155,6 +157,33 @@ public record Verification(
                     : item.tone() == Tone.GOOD
                             || (item.tone() == Tone.UNUSED && !item.state().equals(afterUndo));
         }
+    }
+
+    /** The first thing that has stopped working because of the change. */
+    public Optional<Difference> firstLoss() {
+        return differences.stream().filter(one -> one.verdict().counts()).findFirst();
+    }
+
+    /** What has happened to one thing, for all who may read it: "eth1 of core-0 went down. The change was undone, and it is up again." */
+    public String story(Difference lost) {
+        String keys = String.join(" ", Path.parse(lost.path()).elements().stream()
+                .filter(element -> !element.keys().isEmpty())
+                .reduce((_, inner) -> inner)
+                .map(entry -> entry.keys().values())
+                .orElse(List.of()));
+        String thing = keys.isEmpty() ? lost.target() : keys + " of " + lost.target();
+        String state = lost.after().split(":", 2)[0];
+        String event = switch (lost.kind()) {
+            case LOGIN -> (lost.check().equals(HealthGate.WRITE) ? "The right to write" : "The login") + " at " + thing + " was lost";
+            case FAULTS -> (lost.source().isEmpty() ? lost.title() : "A compliance rule") + " failed the check at " + thing;
+            case ALARM_LIST -> "The alarms could not be checked";
+            case ENTRIES, ROAMING, PREFIXES -> thing + (state.equals("down") ? " went down" : " changed from \"" + lost.before() + "\" to \"" + state + "\"");
+        };
+        boolean isList = lost.kind() == Kind.ENTRIES || lost.kind() == Kind.ROAMING;
+        String recovery = isList ? "it is " + lost.afterUndo() + " again" : "that is over";
+        String rest = lost.isStillBroken() ? ", but that has not mended it." : ", and " + recovery + ".";
+        String undo = outcome == Outcome.FAILED || lost.afterUndo() == null ? "" : " The change was undone" + rest;
+        return event + "." + (unconfirmedUndo.isEmpty() ? undo : " Not each target has confirmed the undo.");
     }
 
     /** The result of the comparison after a transaction. */

@@ -1,0 +1,137 @@
+package dev.trimtab.feature.rollouts;
+
+import dev.trimtab.api.rest.model.Hints;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.feed.TargetChanges.Aspect;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.feature.rollouts.health.Losses;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.control.Backends;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Raises one alarm for each target that has lost a routing neighbour or a LAG member. One thread checks; any may read. Source: ADR 167. */
+final class LossAlarms implements AlarmSource {
+    static final AlarmType LOST = new AlarmType(
+            "neighbour-lost",
+            "Look at the changes and the drift just before the loss. If the loss is meant, close this alarm, and it is forgotten.");
+
+    /** A session that is only reset is up again by then. */
+    private static final Duration DELAY = Duration.ofSeconds(30);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final Kernel kernel;
+    private final Backends backends;
+    private final Table<Losses> table;
+    private final Map<LoadedModel, Losses.Lists> byModel = new HashMap<>();
+    private final Set<TargetId> losing = new HashSet<>();
+    private long lastChange;
+
+    LossAlarms(Kernel kernel, Backends backends) {
+        this.kernel = kernel;
+        this.backends = backends;
+        table = new Table<>(kernel.store(), "rollouts/losses/", Codec.json(Rollout.JSON, Losses.class));
+    }
+
+    @Override
+    public String name() {
+        return "neighbours";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(LOST);
+    }
+
+    @Override
+    public Duration interval() {
+        return INTERVAL;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return losing.isEmpty();
+    }
+
+    Losses at(TargetId target) {
+        return table.get(target.value()).orElse(Losses.NONE);
+    }
+
+    @Override
+    public void check(Findings findings) {
+        long newest = kernel.targets().changes().last();
+        if (lastChange == 0 || changed(EnumSet.of(Aspect.CONFIGURATION)).contains(TargetId.SYSTEM)) {
+            followSystem();
+        }
+        Set<TargetId> due = new HashSet<>(losing);
+        due.addAll(changed(EnumSet.allOf(Aspect.class)));
+        for (TargetId target : due) {
+            kernel.targets().findLoaded(target).ifPresent(view -> check(view, findings));
+        }
+        lastChange = newest;
+    }
+
+    private Set<TargetId> changed(Set<Aspect> aspects) {
+        return kernel.targets().changes().after(lastChange, aspects);
+    }
+
+    /** Forgets the targets that are removed. If a hint names other lists, all targets are due. */
+    private void followSystem() {
+        table.removeIf(row -> kernel.targets().settings(new TargetId(row.id())).isEmpty());
+        losing.removeIf(target -> kernel.targets().settings(target).isEmpty());
+        byModel.keySet().removeIf(model -> kernel.targets().ofModel(model.id().name()).isEmpty());
+        byModel.replaceAll((model, earlier) -> {
+            Losses.Lists now = lists(model);
+            lastChange = now.paths().equals(earlier.paths()) ? lastChange : 0;
+            return now;
+        });
+    }
+
+    private Losses.Lists lists(LoadedModel model) {
+        return new Losses.Lists(model, new Hints(kernel.reads()).of(model));
+    }
+
+    private void check(TargetView view, Findings findings) {
+        TargetId target = view.snapshot().target();
+        if (!backends.drives(target) && !backends.isObserved(target) && !losing.contains(target)) {
+            return;
+        }
+        AlarmId id = LOST.at(Resource.of(target));
+        Losses stored = at(target);
+        Losses losses = findings.closedAt(id).map(stored::withoutLostBefore).orElse(stored);
+        Losses.Lists lists = byModel.computeIfAbsent(view.model(), this::lists);
+        boolean isKnown = lists.paths().isEmpty() || (view.reported().isPresent() && backends.reaches(target));
+        if (isKnown) {
+            losses = losses.after(view, lists, backends.isStreaming(target), kernel.clock().instant());
+        }
+        if (!losses.equals(stored)) {
+            table.put(target.value(), losses);
+        }
+        if (losses.lost().isEmpty()) {
+            losing.remove(target);
+            return;
+        }
+        losing.add(target);
+        if (isKnown) {
+            findings.raise(new Finding(id, Severity.MAJOR, losses.text()).after(DELAY));
+        } else {
+            findings.keep(id::equals);
+        }
+    }
+}
