@@ -77,11 +77,13 @@ it('adds a VLAN to twelve trunks in waves in 8 clicks', async () => {
   await look(portal, page, 'grid vlan');
   await button(page, 'Add to 12 interfaces').click();
   await page.getByLabel('In waves').check();
+  await button(page, 'Roll out to 12 switches in 3 waves').waitFor();
+  await look(portal, page, 'grid waves');
   await button(page, 'Roll out to 12 switches in 3 waves').click();
   await page.getByText('completed', { exact: true }).waitFor();
 
   assert.equal(await clicks(), 8);
-  assert.match(await data('edge-12', '/interfaces'), /\[10,20,30]/);
+  assert.deepEqual(JSON.parse(/"trunk-vlans":(\[.*?])/.exec(await data('edge-12', '/interfaces'))[1]).sort(), [10, 20, 30]);
 });
 
 it('puts a rule before deny-all in 8 clicks', async () => {

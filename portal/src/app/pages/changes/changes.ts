@@ -93,7 +93,7 @@ export class ChangesPage {
     const seconds = this.confirmWithin();
     const now = this.approvers()
       ? way('now', 'Now', 'You commit it as soon as it is approved.', `Request approval for ${this.targets()}`, why => this.request(why, false))
-      : way('now', 'Now', 'All targets get it at once.', `Commit to ${this.targets()}${seconds ? ` for ${seconds / 60} minutes` : ''}`, why => this.commit(why, seconds));
+      : way('now', 'Now', 'All of it is committed at once, or nothing is.', `Commit to ${this.targets()}${seconds ? ` for ${seconds / 60} minutes` : ''}`, why => this.commit(why, seconds));
     return [now, ...this.ofFeatures(), ...(this.approvers() ? [] : [propose])];
   });
   protected readonly chosen = signal('now');
