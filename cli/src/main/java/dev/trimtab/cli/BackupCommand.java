@@ -41,6 +41,10 @@ final class BackupCommand {
         if (Files.exists(file)) {
             throw new WrongInputException("there is a file " + file + " already");
         }
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder != null && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
+            throw new WrongInputException(folder + " is no folder that you may write to");
+        }
     }
 
     /** Writes an answer to a new file, which exists only once the answer is whole. */

@@ -40,6 +40,9 @@ final class DoctorCommand {
                 Path file = bundle.get().get();
                 if (settings.get().isEmpty()) {
                     BackupCommand.download(api, Call.of(DoctorApi.GET_SUPPORT_BUNDLE), file);
+                } else if (doctor.hasConnectionOptions()) {
+                    throw new WrongInputException("--config names the node and its certificate:"
+                            + " leave out --server, --token-file, --ca, --cert and --key");
                 } else {
                     askNode(settings.get(), file);
                 }

@@ -129,6 +129,16 @@ class FailuresTest {
     }
 
     @Test
+    void doctorWithoutALeaderNamesTheWayThatNeedsNone() throws IOException {
+        try (var server = new ScriptedServer().answer("GET /api/v1/doctor/bundle", 503, "{\"detail\": \"no leader\"}")) {
+            CommandRun run = server.run(folder, "doctor --bundle " + folder.resolve("b.zip"));
+
+            assertThat(run.code()).isEqualTo(3);
+            assertThat(run.err()).contains("no leader", "trimtab doctor --bundle FILE --config SETTINGS");
+        }
+    }
+
+    @Test
     void serverThatIsNotThereIsNoVerdict() throws IOException {
         var server = new ScriptedServer();
         server.close();
@@ -168,6 +178,8 @@ class FailuresTest {
                 "models --server host:8080|is not a URL such as http://127.0.0.1:8080",
                 "login --user a:b|the name of a user has no colon",
                 "doctor --config trimtab.conf|--config needs --bundle",
+                "doctor --bundle b.zip --config c --server http://127.0.0.1:1|leave out --server",
+                "doctor --bundle /no/such/b.zip --config c|/no/such is no folder",
                 "nothing|Unmatched argument",
                 "''|Missing required subcommand",
             })

@@ -35,6 +35,8 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     /** At most so many violations of several targets are shown, since they are often all alike. */
     private static final int SHOWN_MAX = 20;
 
+    private static final String BUNDLE_OF_NODE = "trimtab doctor --bundle FILE --config SETTINGS";
+
     private static final List<String> VERBS = List.of("show", "list", "add", "remove");
 
     @Override
@@ -94,6 +96,11 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
                 && problem.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
                 && !command.getCommandName().equals("call")) {
             command.getErr().println("see whether it was committed: trimtab history --by USER");
+        }
+        if (form == Form.table
+                && problem.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                && command.getCommandName().equals("doctor")) {
+            command.getErr().println("on a node of a cluster, this needs no leader: " + BUNDLE_OF_NODE);
         }
         return problem.undecided() ? ExitCode.NO_VERDICT : ExitCode.REFUSED;
     }

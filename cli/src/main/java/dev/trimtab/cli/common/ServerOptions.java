@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Which server, and in whose name. */
 public final class ServerOptions extends Arguments {
@@ -40,6 +41,12 @@ public final class ServerOptions extends Arguments {
 
     public ServerOptions(Terminal terminal) {
         this.terminal = terminal;
+    }
+
+    /** Whether the command line has any of these options. */
+    public boolean isGiven() {
+        return Stream.of(server, tokenFile, authorities, certificate, key)
+                .anyMatch(option -> option.get().isPresent());
     }
 
     /**

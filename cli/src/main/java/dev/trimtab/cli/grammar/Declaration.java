@@ -54,6 +54,11 @@ public final class Declaration extends Syntax {
         return new ChangePrinter(terminal.ansi());
     }
 
+    /** Whether the command line says how to reach a server. */
+    public boolean hasConnectionOptions() {
+        return server.isGiven();
+    }
+
     /** Adds a verb and returns it. */
     public Declaration verb(String name, String description, String... footer) {
         var verb = new Declaration(terminal, name);
