@@ -84,6 +84,15 @@ class ComparedMembersTest {
         assertThat(StatusText.of(told)).doesNotContain("Warning", "CERTIFICATE");
     }
 
+    @Test
+    void verdictNamesALeaderThatIsNotReady() {
+        var stalled = new NodeStatus(
+                "", "c", "a", "", Role.LEADER, 1, false, 0, "", 2, 1, "its disk hangs", "disk", List.of(), null);
+
+        assertThat(StatusText.of(status(new Answer(stalled, 0, 0), having("b"), having("c"))))
+                .endsWith("The leader a is not ready, so writes may fail. 2 of 3 members are ready.");
+    }
+
     private Optional<String> successorAfter(Duration time, long term, ClusterStatus status) {
         now.addAndGet(time.toNanos());
         return preference.successor("a", term, () -> status).map(ClusterStatus.Node::name);

@@ -57,7 +57,11 @@ public final class StatusText {
                     + status.quorum() + " are needed. No node may fail.";
         }
         long ready = status.nodes().stream().filter(ClusterStatus.Node::ready).count();
-        return ready + " of " + members + " members are ready. "
+        String count = ready + " of " + members + " members are ready.";
+        if (status.nodes().stream().anyMatch(node -> node.name().equals(status.leader()) && !node.ready())) {
+            return "The leader " + status.leader() + " is not ready, so writes may fail. " + count;
+        }
+        return count + " "
                 + switch (status.mayFail()) {
                     case 0 -> "No node may fail.";
                     case 1 -> "1 node may fail.";
