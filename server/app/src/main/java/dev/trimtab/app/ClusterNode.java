@@ -99,6 +99,8 @@ final class ClusterNode {
         }
         roles.checkSettings();
         instruments.metrics().setStalled(() -> routing.stall().isPresent());
+        // Closing the services says that too, but may wait for a disk that hangs.
+        routing.onChange(() -> instruments.metrics().leads(routing.current() instanceof Routing.Local));
         parts.keep(instruments.metrics().add(new ClusterMetrics(view::self))::run);
         parts.keep(supervisor.start(Periodic.onEveryNode("cluster-route", ROLE_POLL, roles::route)));
         parts.keep(supervisor.start(new RoleController(roles)));

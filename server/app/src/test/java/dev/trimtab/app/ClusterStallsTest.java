@@ -8,8 +8,13 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.cluster.ClusterException;
 import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.cluster.status.Stall;
+import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +61,43 @@ class ClusterStallsTest {
             assertThat(cluster.rest(follower, "GET", "/api/v1/live", "").status())
                     .isEqualTo(200);
             assertBundle(cluster, follower);
+        }
+    }
+
+    @Test
+    void formerLeaderWhoseServicesCannotCloseCountsAsNoLeaderAndDoesNotSpeakForOthers() throws Exception {
+        try (var cluster = new TestCluster(folder).create(2, Map.of("cluster-election-timeout-ms", "1000"));
+                var log = new LogLines("dev.trimtab.app.LeadershipManager")) {
+            cluster.lead(1);
+            await().atMost(PATIENCE).until(() -> metrics(cluster, 1).contains("trimtab_leader 1.0"));
+            log.hang();
+
+            cluster.stop(2);
+
+            await().atMost(PATIENCE).until(() -> cluster.describe(1).has(Stall.NO_LEADER));
+            assertThat(metrics(cluster, 1)).contains("trimtab_leader 0.0");
+            assertThat(forwardedHealth(cluster, 1)).contains("its leader is not ready, and says: it knows no leader");
+        }
+    }
+
+    private String metrics(TestCluster cluster, int node) throws IOException {
+        try (var client = TestCluster.client(cluster.certificate(), cluster.certificate())) {
+            byte[] bundle = client.send(cluster.address(node), new NodeCommand.SupportBundle(), byte[].class, PATIENCE);
+            try (var zip = new ZipFile(Files.write(folder.resolve("metrics.zip"), bundle).toFile())) {
+                return text(zip, "metrics.txt");
+            }
+        }
+    }
+
+    /** Asks as a follower does for its own client. */
+    private static String forwardedHealth(TestCluster cluster, int node) throws Exception {
+        NodeAddress address = cluster.address(node);
+        var request = HttpRequest.newBuilder(
+                        URI.create("https://" + address.host() + ":" + address.httpPort() + "/api/v1/health"))
+                .header("Trimtab-Forwarded", "for=\"127.0.0.1\";proto=http");
+        var tls = TestCluster.tls(cluster.certificate(), cluster.certificate());
+        try (var http = HttpClient.newBuilder().sslContext(tls.context()).build()) {
+            return http.send(request.build(), BodyHandlers.ofString()).body();
         }
     }
 

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -13,10 +14,15 @@ import org.slf4j.LoggerFactory;
 final class LogLines implements AutoCloseable {
     private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile boolean hangs;
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
             lines.add(event.getMessage() + " " + event.getKeyValuePairs());
+            if (hangs) {
+                closed.join();
+            }
         }
     };
 
@@ -25,6 +31,11 @@ final class LogLines implements AutoCloseable {
         logger.setLevel(Level.INFO);
         appender.start();
         logger.addAppender(appender);
+    }
+
+    /** Makes whoever writes a line wait until this is closed, as on a disk that hangs. */
+    void hang() {
+        hangs = true;
     }
 
     /** Those that have all these parts. */
@@ -36,6 +47,7 @@ final class LogLines implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.complete(null);
         logger.detachAppender(appender);
         logger.setLevel(null);
     }

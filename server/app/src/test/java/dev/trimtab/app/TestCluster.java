@@ -63,8 +63,11 @@ public final class TestCluster implements AutoCloseable {
     }
 
     static NodeClient client(TestCertificate own, TestCertificate trusted) {
-        return new NodeClient(
-                new ClusterTls(new ClusterSettings.Certificates(own.certificate(), own.key(), trusted.certificate())));
+        return new NodeClient(tls(own, trusted));
+    }
+
+    static ClusterTls tls(TestCertificate own, TestCertificate trusted) {
+        return new ClusterTls(new ClusterSettings.Certificates(own.certificate(), own.key(), trusted.certificate()));
     }
 
     TestCertificate certificate() {

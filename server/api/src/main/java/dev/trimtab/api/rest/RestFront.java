@@ -162,7 +162,7 @@ public final class RestFront implements AutoCloseable {
         if (isFromNode && !request.getHeaders().contains(LeaderProxy.FORWARDED)) {
             return commands.handle(request, response, callback);
         }
-        if (answerProbe(request, response, callback)) {
+        if (answerProbe(request, isFromNode, response, callback)) {
             return true;
         }
         Routing.Route route = routing.await(routing.deadline(), isFromNode);
@@ -177,7 +177,7 @@ public final class RestFront implements AutoCloseable {
     }
 
     /** A node that is ready has the health of the leader's controllers. */
-    private boolean answerProbe(Request request, Response response, Callback callback) {
+    private boolean answerProbe(Request request, boolean isForwarded, Response response, Callback callback) {
         boolean isUp = routing.isReady();
         switch (String.valueOf(request.getHttpURI().getPath())) {
             case "/api/v1/live" -> isUp = true;
@@ -198,7 +198,7 @@ public final class RestFront implements AutoCloseable {
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Media.JSON.type()).put(HttpHeader.CACHE_CONTROL, "no-store");
         var body = Json.object().put("status", isUp ? "up" : "down");
         if (!isUp) {
-            body.put("reason", routing.whyNotReady());
+            body.put("reason", (isForwarded ? "its leader is not ready, and says: " : "") + routing.whyNotReady());
         }
         Content.Sink.write(response, true, body.toString(), callback);
         return true;
