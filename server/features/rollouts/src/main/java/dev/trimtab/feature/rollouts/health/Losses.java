@@ -1,5 +1,8 @@
 package dev.trimtab.feature.rollouts.health;
 
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.core.read.VisibleTarget;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
@@ -87,9 +90,9 @@ public record Losses(Map<String, Known> entries) {
     }
 
     private static boolean reports(TargetView view, WatchedList list) {
-        return Nodes.instance(view.model(), Changes.top(list.node))
-                .flatMap(top -> view.reported().flatMap(state -> state.readNode(top.id())))
-                .isPresent();
+        return !new VisibleTarget(view, Visibility.MASKED)
+                .find(Changes.top(list.node), Content.STATE, false)
+                .isEmpty();
     }
 
     /** Empty for an entry that is switched off. Without evidence it stays as it was. */
