@@ -41,7 +41,8 @@ final class MetricsServers implements AutoCloseable {
 
     /**
      * Adds the servers of one target to a report. Each has {@code devices} by IMSI, with {@code Yes}, {@code Idle} or, from the SMF, an
-     * address. The others also have {@code cells} by address, with the number of their devices. One that has failed has only {@code error}.
+     * address. The SMF also has {@code tunnels} by IMSI, which tell one 5G session from the next. The others have {@code cells} by address,
+     * with the number of their devices. One that has failed has only {@code error}.
      */
     void poll(Connections connections, URI database, ObjectNode report) {
         for (Core core : connections.cores(database)) {
@@ -78,7 +79,13 @@ final class MetricsServers implements AutoCloseable {
     private ObjectNode addresses(URI smf) throws BackendException {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ObjectNode devices = answer.putObject("devices");
+        ObjectNode tunnels = answer.putObject("tunnels");
         for (JsonNode device : items(smf, "/pdu-info")) {
+            device.path("pdu")
+                    .valueStream()
+                    .map(session -> session.at("/n3/upf/teid"))
+                    .filter(JsonNode::isIntegralNumber)
+                    .forEach(tunnel -> tunnels.withArrayProperty(imsi(device)).add(tunnel.asLong()));
             device.path("pdu")
                     .valueStream()
                     .map(session ->
@@ -90,12 +97,15 @@ final class MetricsServers implements AutoCloseable {
         return answer;
     }
 
-    /** Both keep a device in their list after it has left. Only {@code mm_state}, which 2.7.7 lacks, tells that from an idle one. */
+    /**
+     * Both keep a device in their list after it has left, and 2.7.7 has no {@code mm_state}. The AMF even restores the state of a device
+     * that it rejects. So in 5G, only a device with a session counts.
+     */
     private ObjectNode registrations(String function, URI server) throws BackendException {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ObjectNode devices = answer.putObject("devices");
         for (JsonNode device : items(server, "/ue-info")) {
-            if (device.path("mm_state").asText("registered").equals("registered")) {
+            if (device.path("mm_state").asText("registered").equals("registered") && !lacksSession(device)) {
                 devices.put(imsi(device), device.path("cm_state").asText().equals("connected") ? "Yes" : "Idle");
             }
         }
@@ -112,6 +122,12 @@ final class MetricsServers implements AutoCloseable {
             }
         }
         return answer;
+    }
+
+    /** The AMF also lists a session that it has refused, but without a DNN. */
+    private static boolean lacksSession(JsonNode device) {
+        return device.has("pdu_sessions")
+                && device.path("pdu_sessions").valueStream().noneMatch(session -> session.has("dnn"));
     }
 
     private static String imsi(JsonNode device) {

@@ -5,9 +5,11 @@ import dev.trimtab.adapter.kit.Storage;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A map of texts that the adapter keeps in the server's store, beside its ledger. Thread-safe. */
@@ -38,6 +40,22 @@ final class Notes {
                 changes.put(prefix + key, value);
             }
         });
+        write(changes);
+        entries.putAll(notes);
+    }
+
+    /** Returns when the notes with such keys are gone for good. */
+    synchronized void removeIf(Predicate<String> isOver) throws BackendUnavailableException {
+        for (List<String> keys :
+                Database.portions(entries.keySet().stream().filter(isOver).toList())) {
+            Map<String, @Nullable String> changes = new HashMap<>();
+            keys.forEach(key -> changes.put(prefix + key, null));
+            write(changes);
+            keys.forEach(entries::remove);
+        }
+    }
+
+    private void write(Map<String, @Nullable String> changes) throws BackendUnavailableException {
         try {
             if (!changes.isEmpty()) {
                 storage.write(changes);
@@ -45,6 +63,5 @@ final class Notes {
         } catch (IOException e) {
             throw new BackendUnavailableException("the adapter's storage cannot be written: " + e.getMessage());
         }
-        entries.putAll(notes);
     }
 }

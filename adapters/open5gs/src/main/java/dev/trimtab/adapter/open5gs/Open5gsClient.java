@@ -49,6 +49,7 @@ final class Open5gsClient implements SharedClient {
             SequenceNumbers numbers,
             Set<URI> forgotten,
             Notes baselines,
+            RunningSessions sessions,
             Map<String, Pace> paces) {
         Pace pace(URI database) {
             return paces.computeIfAbsent(owners.identity(database), _ -> new Pace());
@@ -70,6 +71,7 @@ final class Open5gsClient implements SharedClient {
                     numbers,
                     ObjectsSettings.forgotten(adapter.settings()),
                     new Notes(adapter.storage(), "baseline"),
+                    new RunningSessions(context, new Notes(adapter.storage(), "session")),
                     new ConcurrentHashMap<>());
         } catch (IOException e) {
             throw new UncheckedIOException("the adapter's storage cannot be read", e);
@@ -120,7 +122,28 @@ final class Open5gsClient implements SharedClient {
     public JsonNode report(URI database) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         targets.values().forEach(client -> metrics.poll(client.connections(), database, report));
+        addSessions(database, report);
         return report;
+    }
+
+    private void addSessions(URI database, ObjectNode report) {
+        List<Core> cores = new ArrayList<>();
+        Connections any = null;
+        for (TargetClient client : targets.values()) {
+            for (Core core : client.connections().cores(database)) {
+                if (!core.metrics().isEmpty()) {
+                    cores.add(core);
+                    any = client.connections();
+                }
+            }
+        }
+        try {
+            if (any != null) {
+                Objects.requireNonNull(shared).sessions().addTo(report, any.database(database), cores);
+            }
+        } catch (BackendException _) {
+            // The report then says nothing of them. The database's own status says why.
+        }
     }
 
     @Override

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +26,7 @@ final class SiteState {
     private static final String MEASURED = "trimtab-aether:measured";
 
     private final ConfigNode site;
+    private final JsonNode report;
     private final ObjectNode state;
 
     /** The answers of the AMF and the MME, as far as the site names them; missing until they were polled. */
@@ -32,6 +36,7 @@ final class SiteState {
 
     private SiteState(ConfigNode site, Core core, JsonNode report, ObjectNode state) {
         this.site = site;
+        this.report = report;
         this.state = state;
         core.metrics().forEach((function, server) -> {
             JsonNode answer = report.path(MetricsServers.name(function, server));
@@ -57,7 +62,7 @@ final class SiteState {
                                     core,
                                     reports.getOrDefault(core.addresses().getFirst(), MissingNode.getInstance()),
                                     state)
-                            .add();
+                            .add(configuration);
                 }
             });
         }
@@ -69,12 +74,17 @@ final class SiteState {
         return !registrars.isEmpty() && registrars.stream().allMatch(answer -> answer.has("devices"));
     }
 
-    private void add() {
+    private void add(ConfigNode configuration) {
         Map<String, String> imsis = new HashMap<>();
+        Supplier<Set<String>> inUse = Suppliers.memoize(this::cardsInUse);
         for (ConfigNode card : site.entries("sim-card", "sim-id")) {
             String imsi = card.optionalText("imsi").orElse("");
             imsis.put(card.key("sim-id"), imsi);
-            if (!CardTranslation.isActive(card)
+            // A report may be older than the change that gives a card its service back.
+            boolean isUnserved = report.path(RunningSessions.UNSERVED).has(imsi)
+                    && !(card.container(CardTranslation.KEYS).has("k")
+                            && inUse.get().contains(card.key("sim-id")));
+            if ((isUnserved || !CardTranslation.isActive(card))
                     && (isComplete() || connection(imsi).isPresent())) {
                 state.withArrayProperty("sim-card")
                         .addObject()
@@ -91,7 +101,55 @@ final class SiteState {
         if (isComplete()) {
             addSlices(attached);
             addCells();
+            if (report.has(RunningSessions.UNSERVED) && !smf.has("error")) {
+                state.putObject("trimtab-subscribers:sessions")
+                        .put("outdated", imsis.values().stream().filter(this::isOutdated).count())
+                        .put("without-card", withoutCard(configuration));
+            }
         }
+    }
+
+    /** The cards of the devices that are enabled in a group that is enabled in a slice. */
+    private Set<String> cardsInUse() {
+        Set<String> groups = enabled(site.entries("slice", "slice-id").stream(), "device-group", "device-group");
+        Set<String> devices = enabled(
+                site.entries("device-group", "device-group-id").stream()
+                        .filter(group -> groups.contains(group.key("device-group-id"))),
+                "device",
+                "device-id");
+        return site.entries("device", "device-id").stream()
+                .filter(device -> devices.contains(device.key("device-id")))
+                .flatMap(device -> device.optionalText("sim-card").stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> enabled(Stream<ConfigNode> owners, String list, String key) {
+        return owners.flatMap(owner -> owner.entries(list, key).stream())
+                .filter(entry -> entry.isOn("enable"))
+                .map(entry -> entry.key(key))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isOutdated(String imsi) {
+        return report.path(RunningSessions.OUTDATED).has(imsi);
+    }
+
+    /** Counts the attached devices that fit the site's IMSIs, and have neither a document nor a card. */
+    private long withoutCard(ConfigNode configuration) {
+        Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition")::optionalText);
+        Set<String> deleted = report.path(RunningSessions.UNSERVED)
+                .propertyStream()
+                .filter(hasDocument -> !hasDocument.getValue().asBoolean())
+                .map(Map.Entry::getKey)
+                .filter(imsi -> connection(imsi).isPresent()
+                        && format.filter(own -> own.fits(imsi)).isPresent())
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!deleted.isEmpty()) {
+            configuration.entries(Core.SITES, "site-id").stream()
+                    .flatMap(one -> one.entries("sim-card", "sim-id").stream())
+                    .forEach(card -> card.optionalText("imsi").ifPresent(deleted::remove));
+        }
+        return deleted.size();
     }
 
     private Optional<String> connection(String imsi) {
@@ -109,6 +167,9 @@ final class SiteState {
                 .ifPresent(connected -> seen.put("connected", connected));
         if (smf.path("devices").has(imsi)) {
             seen.set("ip-address", smf.path("devices").get(imsi));
+        }
+        if (isOutdated(imsi)) {
+            seen.put("trimtab-subscribers:outdated-session", true);
         }
         Stream.concat(registrars.stream(), Stream.of(smf))
                 .filter(answer -> answer.has("error"))

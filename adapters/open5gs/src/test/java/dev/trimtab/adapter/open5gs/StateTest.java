@@ -64,6 +64,81 @@ class StateTest extends DatabaseFixture {
                 .contains("does not answer");
     }
 
+    private void attachWithMetrics(int phones) throws Exception {
+        IntStream.range(0, phones).forEach(acme::addCard);
+        acme.set(
+                "/connectivity-service",
+                "{'trimtab-open5gs:open5gs': {'amf': '%s', 'smf': '%1$s'}}".formatted(core.metricsUrl()));
+        apply();
+        IntStream.range(0, phones).forEach(this::attach);
+        await().until(() -> site().findValues("ip-address").size() == phones);
+    }
+
+    private void awaitSessions(int outdated, int withoutCard) {
+        await().untilAsserted(() -> assertThat(site().path("trimtab-subscribers:sessions"))
+                .isEqualTo(Enterprise.parse("{'outdated': %d, 'without-card': %d}".formatted(outdated, withoutCard))));
+    }
+
+    @Test
+    void deviceWithoutASessionIsNotAttached() throws Exception {
+        attachWithMetrics(3);
+        core.idle(Operator.phone(0));
+        core.detach(Operator.phone(1));
+        core.askForUnknownDnn(Operator.phone(2));
+
+        await().untilAsserted(
+                        () -> assertThat(site().findValuesAsText("connected")).containsExactlyInAnyOrder("Idle", "No", "No"));
+    }
+
+    @Test
+    void sessionLastsHoweverItsCardHasLostItsService() throws Exception {
+        attachWithMetrics(5);
+        core.idle(Operator.phone(0));
+        acme.set("/sim-card/0", "{'trimtab-sim-cards:status': 'suspended'}")
+                .set("/device-group/0/device/1", "{'enable': false}");
+        acme.at("/device-group/0").withArrayProperty("device").remove(4);
+        acme.at("/device-group/0").withArrayProperty("device").remove(3);
+        acme.at("").withArrayProperty("device").remove(4);
+        acme.at("").withArrayProperty("sim-card").remove(4);
+        apply();
+
+        awaitSessions(0, 1);
+        assertThat(site().path("sim-card").findValuesAsText("sim-id")).containsExactlyInAnyOrder("c0", "c1", "c3");
+        assertThat(site().findValuesAsText("trimtab-sim-cards:session")).containsOnly("lasts");
+
+        assertThat(attach(0).rejection()).isNotEmpty();
+        assertThat(attach(1).rejection()).isNotEmpty();
+        core.detach(Operator.phone(3));
+        core.detach(Operator.phone(4));
+
+        awaitSessions(0, 0);
+        assertThat(site().path("sim-card"))
+                .containsExactly(Enterprise.parse("{'sim-id': 'c0', 'trimtab-sim-cards:session': 'ended'}"));
+        assertThat(site().findValuesAsText("connected")).containsExactlyInAnyOrder("No", "No", "Yes", "No");
+    }
+
+    @Test
+    void sessionIsOutdatedUntilItsDeviceAttachesAgainOrTheChangeIsUndone() throws Exception {
+        attachWithMetrics(3);
+        acme.set("/device-group/0/mbr", "{'downlink': '2000000'}");
+        apply();
+        awaitSessions(3, 0);
+
+        adapter.close();
+        adapter = startAdapter();
+        assertThat(attach(0).rejection()).isEmpty();
+        apply();
+        awaitSessions(2, 0);
+
+        acme.set("/device-group/0/mbr", "{'downlink': '1000000000'}");
+        apply();
+        awaitSessions(1, 0);
+        assertThat(site().path("device"))
+                .filteredOn(device -> device.path("state").has("trimtab-subscribers:outdated-session"))
+                .extracting(device -> device.path("device-id").asText())
+                .containsExactly("d0");
+    }
+
     @Test
     void hostsMustBeAllowed() {
         acme.set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'amf': '%s'}}".formatted(core.metricsUrl()));

@@ -15,4 +15,7 @@ public interface Suspensions {
 
     /** The paths of the entries that have no service on purpose. */
     Set<String> suspended(TargetView target);
+
+    /** Whether the core of such a target reports devices that still have their settings from before a change. */
+    boolean hasOutdatedSessions(TargetView target);
 }

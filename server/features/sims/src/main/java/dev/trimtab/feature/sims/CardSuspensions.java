@@ -51,6 +51,12 @@ final class CardSuspensions implements Suspensions {
         return entries;
     }
 
+    @Override
+    public boolean hasOutdatedSessions(TargetView target) {
+        return DataNode.root(target, Content.STATE).entries("site").stream()
+                .anyMatch(site -> site.at("sessions").number("outdated") > 0);
+    }
+
     private static boolean isSuspended(DataNode card) {
         return card.text("enable").equals("false") || !Set.of("", "active").contains(card.text("status"));
     }

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 /**
  * Something that a change touches at a target, and that nothing watches.
  *
- * @param part a path of the model; empty for the right to write, and {@link #CHANGE} for the change itself
+ * @param part a path of the model; empty for the right to write, {@link #CHANGE} for the change itself, and {@link #SESSIONS} for devices
+ *     that have not tried it
  */
 public record BlindSpot(String target, String part) {
     static final String CHANGE = "change";
+    static final String SESSIONS = "sessions";
 
     /** Matches the names of nodes with access rules, in a path or in JSON. */
     private static final Pattern ACCESS_RULES = Pattern.compile(
@@ -46,6 +48,9 @@ public record BlindSpot(String target, String part) {
         now.gaps().stream()
                 .filter(gap -> gap.text().equals(Snapshot.UNREAD_CHANGE))
                 .forEach(gap -> all.add(new BlindSpot(gap.target(), CHANGE)));
+        now.gaps().stream()
+                .filter(gap -> gap.text().equals(Snapshot.OLD_SESSIONS))
+                .forEach(gap -> all.add(new BlindSpot(gap.target(), SESSIONS)));
         return all;
     }
 

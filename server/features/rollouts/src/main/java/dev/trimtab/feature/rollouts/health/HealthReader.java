@@ -97,8 +97,20 @@ public final class HealthReader {
             ListReader reader =
                     reader(survey, view, countsFalls ? Flaps.since(baseline, target, stream(view)) : Flaps.NONE);
             reader.read(due, before);
-            return new Lists(view, reader.checks(), reader.gaps(due));
+            List<String> untold = new ArrayList<>(reader.gaps(due));
+            if (!changes.at(target).isEmpty() && hasOutdatedSessions(view)) {
+                untold.add(Snapshot.OLD_SESSIONS);
+            }
+            return new Lists(view, reader.checks(), untold);
         });
+    }
+
+    /** A core changes no running session, so a device that is still attached may not have tried a change. */
+    private boolean hasOutdatedSessions(TargetView view) {
+        return sources.features
+                .suspensions()
+                .filter(all -> all.arePossibleIn(view.model()) && all.hasOutdatedSessions(view))
+                .isPresent();
     }
 
     private ListReader reader(Inquiries.Survey survey, TargetView view, Flaps flaps) {

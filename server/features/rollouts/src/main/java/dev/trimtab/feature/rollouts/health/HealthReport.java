@@ -146,6 +146,9 @@ public final class HealthReport {
         if (spot.part().equals(BlindSpot.CHANGE)) {
             return Snapshot.UNREAD_CHANGE;
         }
+        if (spot.part().equals(BlindSpot.SESSIONS)) {
+            return Snapshot.OLD_SESSIONS;
+        }
         boolean isVisible = visibility
                 .apply(spot.target())
                 .filter(one -> one.visible(Path.parse(spot.part())))

@@ -32,6 +32,7 @@ public record Snapshot(Map<String, Map<String, Check>> targets, List<Gap> gaps, 
 
     static final String THROTTLED = "its state, because the device limits our calls";
     static final String UNREAD_CHANGE = "no read shows that the change is still in place";
+    static final String OLD_SESSIONS = "some devices keep their old settings, so they may fail when they attach again";
 
     /** What a check looks at. */
     public enum Kind {
