@@ -275,6 +275,39 @@ it('offers Commit only when the difference is drawn', async () => {
   await button(page, 'Commit to north-2').click({ trial: true });
 });
 
+it('shows a change while it is checked, and a loss with the commit before it', async test => {
+  const health = [
+    { title: 'up', leaf: 'enabled', value: 'true', tone: 'good' },
+    { title: 'down', leaf: 'enabled', value: 'false', tone: 'bad' },
+  ];
+  const hints = '/api/v1/targets/system/data?path=/system/hints';
+  const hint = [
+    { model: 'router', path: '/', figure: [{ title: 'Ports up', path: '/interfaces/interface' }] },
+    { model: 'router', path: '/interfaces/interface', health },
+  ];
+  await portal.request('PATCH', hints, { hint });
+  test.after(() => Promise.all(hint.map(({ path }) => portal.request('DELETE', `${hints}/hint[model=router][path=${path}]`))));
+  const operations = [{ operation: 'update', target: 'north-2', path: `${PORT}/description`, value: 'to the spine' }];
+  const { rollout } = await portal.request('POST', '/api/v1/transactions', { operations, comment: 'Name the uplink', verify: { settle: 3600 } });
+  const page = await portal.signedIn(`rollouts/${rollout}`);
+  await page.getByText(/^Checking, \d+ min left$/).waitFor();
+  await page.getByRole('group', { name: 'Ports up' }).getByText('1 up').waitFor();
+  await page.getByText('being checked', { exact: true }).waitFor();
+  await page.getByText('Nobody needs to confirm it.').waitFor();
+  assert.equal(await button(page, 'Confirm').count(), 0);
+  await look(portal, page, 'routers checking');
+  await portal.request('POST', `/api/v1/rollouts/${rollout}/abort`, { reason: 'enough', goBack: true });
+  await page.getByText('rolled back', { exact: true }).first().waitFor();
+
+  const losses = [{ what: 'BGP neighbours up', path: PORT, state: 'down', since: new Date().toISOString() }];
+  await page.route('**/losses', route => route.fulfill({ json: { working: 0, losses } }));
+  await page.goto(`${portal.url}/portal/targets/north-2`);
+  const card = page.getByRole('region', { name: 'Lost neighbours' });
+  await card.getByText('of the BGP neighbours: down').waitFor();
+  await card.getByRole('listitem').filter({ hasText: 'Name the uplink' }).getByRole('link', { name: 'Undo', exact: true }).first().waitFor();
+  await look(portal, page, 'routers loss');
+});
+
 it("leads from Start to the table, whose ticked rows are compared, and to the device's value", async test => {
   const health = [
     { title: 'up', leaf: 'enabled', value: 'true', tone: 'good' },

@@ -96,7 +96,7 @@ it('verifies a change, and shows why it was undone', async test => {
   await look(portal, page, 'small-edits verify');
   await button(page, 'Commit to small-1, and check it').click();
   await page.getByText('undone, and recovered').waitFor();
-  await page.getByText('A compliance rule failed the check at telnet of small-1. The change was undone, and that is over.').waitFor();
+  await page.getByText('A compliance rule failed the check at telnet of small-1. The change was undone, and the fault is gone.').waitFor();
   await look(portal, page, 'small-edits undone');
 
   await page.locator('tt-rollout-change a').first().click();

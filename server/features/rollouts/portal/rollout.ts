@@ -90,6 +90,11 @@ export class RolloutPage {
     const seconds = one.soakEnds ? Math.ceil((Date.parse(one.soakEnds) - Date.now()) / 1000) : 0;
     return seconds > 0 ? `Checking, ${seconds > 120 ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`} left` : 'Checking';
   });
+  /** The summary of a check says its first clause better. */
+  protected readonly message = computed(() => {
+    const { message = '', verification } = this.shown() ?? {};
+    return verification?.summary ? message.replace(/^something that worked before the change[^;]*(; |$)/, '') : message;
+  });
   /** The targets whose figures are shown while they are checked. */
   protected readonly watched = computed(() =>
     this.waves().flatMap(({ isChecking, listed }) => (isChecking ? listed.map(({ name }) => this.targetOf(name)) : [])).slice(0, FIGURES_MAX),

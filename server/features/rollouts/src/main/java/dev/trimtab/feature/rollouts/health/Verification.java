@@ -179,8 +179,12 @@ public record Verification(
             case ALARM_LIST -> "The alarms could not be checked";
             case ENTRIES, ROAMING, PREFIXES -> thing + (state.equals("down") ? " went down" : " changed from \"" + lost.before() + "\" to \"" + state + "\"");
         };
-        boolean isList = lost.kind() == Kind.ENTRIES || lost.kind() == Kind.ROAMING;
-        String recovery = isList ? "it is " + lost.afterUndo() + " again" : "that is over";
+        String recovery = switch (lost.kind()) {
+            case ENTRIES, ROAMING -> "it is " + lost.afterUndo() + " again";
+            case PREFIXES -> "it has " + lost.afterUndo() + " again";
+            case LOGIN, ALARM_LIST -> "that works again";
+            case FAULTS -> "the fault is gone";
+        };
         String rest = lost.isStillBroken() ? ", but that has not mended it." : ", and " + recovery + ".";
         String undo = outcome == Outcome.FAILED || lost.afterUndo() == null ? "" : " The change was undone" + rest;
         return event + "." + (unconfirmedUndo.isEmpty() ? undo : " Not each target has confirmed the undo.");
