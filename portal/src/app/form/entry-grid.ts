@@ -1,8 +1,8 @@
 import { NgTemplateOutlet } from '@angular/common';
-import { Component, computed, contentChild, inject, input, linkedSignal, model, signal, TemplateRef } from '@angular/core';
+import { afterRenderEffect, Component, computed, contentChild, ElementRef, inject, input, linkedSignal, model, signal, TemplateRef } from '@angular/core';
 import { Router } from '@angular/router';
 import { Field, valueAt } from '../model/fields';
-import { GridColumns, GridRow, nameOfRow } from '../model/grid';
+import { GridColumns, GridRow, hasSequenceNumbers, nameOfRow, numberBefore } from '../model/grid';
 import { inSentence, pluralOf, titleOf } from '../model/names';
 import { formatPath, Path } from '../model/path';
 import { portCell } from '../model/ports';
@@ -68,7 +68,7 @@ export class EntryGrid {
   protected readonly editor = linkedSignal<string, Editor | undefined>({ source: this.question, computation: () => undefined });
   protected readonly count = computed(() => tickCount(this.ticks(), this.total() ?? Infinity));
   protected readonly fields = computed(() => sheetFields(this.schema()).filter(field => !field.isKey));
-  protected readonly isOrdered = computed(() => this.schema()['x-yang-ordered-by'] === 'user');
+  protected readonly isOrdered = computed(() => this.schema()['x-yang-ordered-by'] === 'user' || hasSequenceNumbers(this.schema()));
   protected readonly noun = computed(() => ({
     one: inSentence(titleOf(this.name(), this.schema())),
     many: inSentence(pluralOf(this.name(), this.schema())),
@@ -94,6 +94,11 @@ export class EntryGrid {
   );
   protected readonly hasNeighbours = computed(() => this.lines().some(({ id }) => this.neighbours()?.has(id)));
   protected readonly isTicked = isTicked;
+
+  constructor() {
+    const host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
+    afterRenderEffect(() => this.editor()?.field && host.querySelector<HTMLElement>('.editor tt-field-row :is(input, select, textarea)')?.focus());
+  }
 
   protected tickAll(isAll: boolean): void {
     this.tick({ isAll, exceptions: [] });
@@ -122,7 +127,7 @@ export class EntryGrid {
 
   /** Inserts beside this entry at each target that has it. */
   protected insertAt(row: GridRow): Promise<boolean> {
-    return this.open({ row: idOf(row), inserts: true }, () => this.all()(row.path));
+    return this.open({ row: idOf(row), inserts: true, value: hasSequenceNumbers(this.schema()) ? numberBefore(row, this.rows()) : undefined }, () => this.all()(row.path));
   }
 
   private open(how: Omit<Editor, 'entries'>, find: () => Promise<GridRow[]>): Promise<boolean> {

@@ -1,6 +1,7 @@
 import { Component, computed, inject, Injector, input, output, signal, untracked } from '@angular/core';
 import { Problem, Violation } from '../api/problem';
 import { layout, writable } from '../model/fields';
+import { hasSequenceNumbers } from '../model/grid';
 import { formatPath, Path } from '../model/path';
 import { keysOf, Schema } from '../model/schema';
 import { Attempt } from '../ui/attempt';
@@ -16,7 +17,10 @@ import { NodeForm } from './node-form';
   imports: [NodeForm, ProblemNote],
   template: `
     @if (hasOneInEachList()) {
-      <div>
+      @if (isNumbered()) {
+        <p class="soft">The sequence ID decides the position. It has to be lower than {{ chosen() }} to stand before that entry.</p>
+      }
+      <div [hidden]="isNumbered()">
         <label for="insert">Position of the new entry</label>
         <select id="insert" class="input" (change)="insert.set($any($event.target).value)">
           <option value="before">Before {{ chosen() }}</option>
@@ -47,14 +51,17 @@ export class InsertEntry {
   private readonly injector = inject(Injector);
   readonly entries = input.required<{ target: string; path: Path }[]>();
   readonly schema = input.required<Schema>();
+  /** The sequence number that the form proposes, in a list that is ordered by those. */
+  readonly number = input<number>();
   readonly done = output();
   readonly cancelled = output();
 
   protected readonly attempt = new Attempt();
   protected readonly insert = signal<'before' | 'after' | 'first' | 'last'>('before');
+  protected readonly isNumbered = computed(() => hasSequenceNumbers(this.schema()));
   protected readonly document = computed(() => {
     const schema = this.schema();
-    return untracked(() => new NodeDocument(writable(layout(schema, keysOf(schema))), {}));
+    return untracked(() => new NodeDocument(writable(layout(schema, keysOf(schema))), this.number() ? { 'sequence-id': this.number() } : {}));
   });
   protected readonly hasOneInEachList = computed(
     () => new Set(this.entries().map(({ target, path }) => target + formatPath(listOf(path)))).size === this.entries().length,
@@ -66,7 +73,7 @@ export class InsertEntry {
   protected readonly listOf = listOf;
 
   protected readonly save = async (): Promise<Violation[]> => {
-    const [draft, insert] = [this.document().draft(), this.insert()];
+    const [draft, insert] = [this.document().draft(), this.isNumbered() ? undefined : this.insert()];
     const keys = Object.fromEntries(keysOf(this.schema()).map(key => [key, draft.text[key]]));
     const value = objectOf('', this.document().layout, draft);
     const operations = this.entries().map(({ target, path }) => ({

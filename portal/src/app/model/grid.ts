@@ -1,7 +1,7 @@
 import { columns } from './columns';
 import { Field, layout, putAt } from './fields';
 import { Health, healthOf } from './health';
-import { Path, schemaPath } from './path';
+import { formatPath, Path, schemaPath } from './path';
 import { isPortList, portCell, portColumns, portHealth } from './ports';
 import { keysOf, Schema } from './schema';
 
@@ -66,6 +66,20 @@ export function entryFrom(texts: Record<string, string>, leaves: Field[]): Recor
 
 function typed(text: string, { type }: Schema): unknown {
   return type === 'boolean' ? text === 'true' : type === 'integer' ? Number(text) : text;
+}
+
+/** Whether a list has its order from a number, as OpenConfig's ACLs have. */
+export function hasSequenceNumbers(list: Schema): boolean {
+  return keysOf(list).join() === 'sequence-id';
+}
+
+/** A number half way between that of a row and the next lower one of its list; nothing if there is no room. */
+export function numberBefore(row: GridRow, all: GridRow[]): number | undefined {
+  const numberOf = ({ path }: GridRow) => Number(path.at(-1)!.keys['sequence-id']);
+  const listOf = ({ target, path }: GridRow) => target + formatPath(path.slice(0, -1));
+  const lower = all.filter(other => listOf(other) === listOf(row) && numberOf(other) < numberOf(row)).map(numberOf);
+  const previous = Math.max(0, ...lower);
+  return numberOf(row) - previous > 1 ? Math.floor((previous + numberOf(row)) / 2) : undefined;
 }
 
 /** The keys on the way to an entry; the name of a node that has none. */

@@ -1,5 +1,7 @@
-import { pluralOf, titleOf } from './names';
-import { child, contains, parsePath, Path } from './path';
+import { layout } from './fields';
+import { pluralOf, titleOf, withoutModule } from './names';
+import { child, contains, formatPath, parsePath, Path } from './path';
+import { isPortList } from './ports';
 import { HintIcon, isState, members, Schema } from './schema';
 
 const MAX = 14;
@@ -26,6 +28,23 @@ export function mainLists(root: Schema): MainLists {
     .map(([name, schema]) => entry(name, schema, []));
   const isTwice = (list: MainList) => top.some(other => other !== list && other.name === list.name);
   return { top: top.map(list => (isTwice(list) ? { ...list, name: `${list.name} (${distinction(list.path)})` } : list)) };
+}
+
+/** The rules of OpenConfig's and the IETF's access lists, below the list that has them. */
+const RULES = new Map([
+  ['acl/acl-sets/acl-set', 'acl-entries/acl-entry'],
+  ['acls/acl', 'aces/ace'],
+]);
+
+/** The lists whose entries people change at many targets at once: the ports, the rules, and then the other main lists. */
+export function changedLists(root: Schema): { name: string; path: string }[] {
+  const rules = layout(root).lists.flatMap(({ key }) => {
+    const inner = RULES.get(key.split('/').map(withoutModule).join('/'));
+    return inner ? { name: 'ACL rules', path: `/${key}/${inner}` } : [];
+  });
+  const main = mainLists(root).top.flatMap(({ name, path, isList }) => (isList ? { name, path: formatPath(path) } : []));
+  const ports = main.filter(({ path }) => isPortList(path.slice(1)));
+  return [...ports, ...rules, ...main.filter(list => !ports.includes(list))];
 }
 
 /** What tells lists of one name apart: the module of the top node where that is named, else the node. */

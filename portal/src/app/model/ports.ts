@@ -26,13 +26,7 @@ export function portColumns(list: Schema): Field[][] {
 
 /** The first value that a port has in a column, as text. */
 export function portCell(port: unknown, column: Field[]): string {
-  return column.map(({ key, schema }) => shown(inOrder(valueAt(port, key), schema), schema)).find(Boolean) ?? '';
-}
-
-/** The values of a leaf-list that has no order of its own are sorted. */
-function inOrder(value: unknown, schema: Schema): unknown {
-  const isUnordered = Array.isArray(value) && schema['x-yang-ordered-by'] !== 'user';
-  return isUnordered ? value.toSorted((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true })) : value;
+  return column.map(({ key, schema }) => shown(valueAt(port, key), schema)).find(Boolean) ?? '';
 }
 
 /** The value that a port reports in a column where another one is configured, as text; otherwise empty. */

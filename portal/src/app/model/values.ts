@@ -135,7 +135,11 @@ export function shown(value: unknown, schema: Schema): string {
   if (value === undefined || value === null) return '';
   if (value === MASK) return MASK;
   if (isEmptyType(schema)) return 'Yes';
-  if (Array.isArray(value)) return value.map(item => shown(item, schema.items ?? {})).join(', ');
+  if (Array.isArray(value)) {
+    const texts = value.map(item => shown(item, schema.items ?? {}));
+    const isUnordered = schema['x-yang-kind'] === 'leaf-list' && schema['x-yang-ordered-by'] !== 'user' && !isState(schema);
+    return (isUnordered ? texts.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })) : texts).join(', ');
+  }
   if (typeof value === 'boolean') return value ? 'Yes' : 'No';
   if (schema.enum) return enumText(String(value));
   if (schema['x-yang-typedef'] === 'date-and-time') return readable(String(value));

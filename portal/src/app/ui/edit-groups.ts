@@ -73,7 +73,7 @@ export class EditGroups {
       key: JSON.stringify([edit.path.replace(/\[.*?\]/g, ''), edit.service, added ? [added, removed] : [edit.before, edit.after]]),
       edit,
       summary,
-      edits: rows.map(row => this.edits()[row]),
+      edits: rows.map(row => this.edits()[row]).sort((a, b) => a.target.localeCompare(b.target, 'en', { numeric: true })),
     })),
   );
   private readonly chosen = signal<ReadonlyMap<string, boolean>>(new Map());

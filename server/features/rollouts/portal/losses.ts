@@ -25,7 +25,7 @@ const PACE = 5000;
   selector: 'tt-losses',
   imports: [Ago, ChangeTitle, PlaceLink, ProblemNote, RouterLink],
   templateUrl: './losses.html',
-  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } h3 { margin: 6px 0 0; font-size: inherit; } a { text-decoration: underline; }',
+  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } ul + b { margin-top: 6px; } a { text-decoration: underline; }',
   host: { '[style.display]': 'shown() || found.error() ? null : "none"' },
 })
 export class Losses {

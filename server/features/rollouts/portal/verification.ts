@@ -22,7 +22,7 @@ function placed<Row extends { path: string }>(rows: Row[]) {
   template: `
     @let one = result();
     <div class="row">
-      <h2>Verification</h2>
+      <h2>Verification{{ isOfEarlierWaves() ? ' of the earlier waves' : '' }}</h2>
       <tt-pill [tone]="outcome().tone">{{ outcome().text }}</tt-pill>
       <div class="grow"></div>
       <ng-content />
@@ -115,6 +115,7 @@ function placed<Row extends { path: string }>(rows: Row[]) {
 })
 export class VerificationTable {
   readonly result = input.required<Verification>();
+  readonly isOfEarlierWaves = input(false);
 
   protected readonly words = { verdict: VERDICT };
   protected readonly outcome = computed(() => {

@@ -1,9 +1,8 @@
 import { computed, inject, resource, Signal } from '@angular/core';
 import { FoundNode, Schemas } from '../../api/schemas';
 import { Targets } from '../../api/targets';
-import { mainLists } from '../../model/main-lists';
-import { formatPath, parsePath, schemaPath } from '../../model/path';
-import { isPortList } from '../../model/ports';
+import { changedLists } from '../../model/main-lists';
+import { parsePath, schemaPath } from '../../model/path';
 import { Hint } from '../../model/schema';
 
 /** Each model is a request. */
@@ -48,9 +47,7 @@ export class Completions {
     params: () => this.changed(),
     loader: async ({ params }) => {
       const [first] = (await this.targets.select({ selector: params, limit: 1 })).entries;
-      const lists = first ? mainLists(await this.schemas.get(first, '/')).top.filter(({ isList }) => isList) : [];
-      const all = lists.map(({ name, path }) => ({ name, path: formatPath(path) }));
-      return all.toSorted((a, b) => Number(isPortList(b.path.slice(1))) - Number(isPortList(a.path.slice(1))));
+      return first ? changedLists(await this.schemas.get(first, '/')) : [];
     },
   });
   /** The main lists of the first target that is to be changed. Its ports come first. */

@@ -53,11 +53,13 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
 
     /** The edits of leaf-lists that their entries do not have. A VLAN would turn an access port into a trunk. */
     public List<Obstacle> absentLists(Predicate<Operation> isJudged) {
-        String summary = "the entry has no such list of values yet";
         return edits.stream()
                 .filter(edit -> edit.operation() instanceof Operation.Values && isJudged.test(edit.operation()))
                 .filter(edit -> device.read(edit.at().id()).isEmpty() && present.read(edit.at().id()).isEmpty())
-                .map(edit -> new Obstacle(edit.operation(), edit.at().path(), summary, summary))
+                .map(edit -> {
+                    String summary = "the entry has no " + edit.at().schema().name() + " yet";
+                    return new Obstacle(edit.operation(), edit.at().path(), summary, summary);
+                })
                 .toList();
     }
 
