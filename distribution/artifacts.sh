@@ -88,6 +88,7 @@ make_deb() {
     architecture=$(dpkg --print-architecture)
     deb=$home/target/trimtab_${deb_version}_$architecture.deb
     install -D -m 644 "$debian/trimtab.service" "$root/lib/systemd/system/trimtab.service"
+    install -D -m 644 "$debian/trimtab-usage.service" "$root/lib/systemd/system/trimtab-usage.service"
     install -D -m 644 "$debian/trimtab.conf" "$root/etc/trimtab/trimtab.conf"
     install -D -m 644 "$debian/default" "$root/etc/default/trimtab"
     install -D -m 644 "$home/LICENSE" "$root/usr/share/doc/trimtab/copyright"

@@ -111,6 +111,11 @@ choose() {
             program=$server_jar
             options+=("@$distribution/server.options")
             ;;
+        'usage-exporter '*)
+            program=$server_jar
+            options+=("@$distribution/server.options" -Djdk.httpserver.maxConnections=64)
+            options+=(-Dsun.net.httpserver.maxReqTime=10 -Dsun.net.httpserver.maxRspTime=60)
+            ;;
         'demo '*)
             program=$demo_jar
             options+=(--enable-native-access=ALL-UNNAMED -Dtrimtab.log.level=WARN "-Dtrimtab.launcher=$launcher")

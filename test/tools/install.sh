@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [ansible-test] [flit] [mcp]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [kubernetes-node] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod] [cloud-init] [qemu] [bird] [nft] [ansible-test] [flit] [mcp]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -50,6 +50,7 @@ NETCONFD=2.13-1    # Debian 12's; with it, the client that reads it for the test
 NCCLIENT=0.7.1
 TESTTOOL=10.0.2    # OpenDaylight's NETCONF server
 BIRD=2.0.12-7      # Debian 12's; a routing daemon
+NFTABLES=1.0.6-2+deb12u2 # Debian 12's
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -369,6 +370,17 @@ install_bird() {
     runs bird "$tools/bin/bird" --version
 }
 
+# Only unpacked, so that the machine gets no firewall. The tests that use it need root, for network namespaces.
+install_nft() {
+    add_package ip iproute2
+    unpack nft "nftables=$NFTABLES" "libnftables1=$NFTABLES" || return 1
+    printf '#!/bin/sh\nLD_LIBRARY_PATH="%s" exec "%s/usr/sbin/nft" "$@"\n' \
+        "$tools/nft/usr/lib/$(uname -m)-linux-gnu:$tools/nft/lib/$(uname -m)-linux-gnu" "$tools/nft" > "$work/nft"
+    chmod +x "$work/nft"
+    mv -f "$work/nft" "$tools/bin/nft"
+    runs nft "$tools/bin/nft" --version
+}
+
 install_netconf-testtool() {
     local folder=$tools/netconf-testtool
     rm -rf "$folder"
@@ -515,6 +527,7 @@ version_of() {
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
         bird) echo $BIRD ;;
+        nft) echo $NFTABLES ;;
         mongod) echo $MONGODB ;;
         netconfd) echo $NETCONFD ;;
         netconf-testtool) echo $TESTTOOL ;;
@@ -540,11 +553,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | ansible-test | flit | mcp) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird ansible-test flit mcp"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | kubernetes-node | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod | cloud-init | qemu | bird | nft | ansible-test | flit | mcp) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes kubernetes-node prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird ansible-test flit mcp gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes kubernetes-node netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod cloud-init qemu bird nft ansible-test flit mcp gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

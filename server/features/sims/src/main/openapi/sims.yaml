@@ -95,6 +95,9 @@ components:
         session: {type: string, enum: [ended, lasts], description: Of a card without service. Left out if the core does not tell.}
         connected: {type: boolean, description: Whether the device is registered. Left out if the core does not tell.}
         ready: {type: boolean, description: Whether all is set up for it to connect. Left out if the adapter does not tell.}
+        bytes-today: {type: integer, format: int64, description: Sent and received. Left out if it is not measured.}
+        bytes-this-month: {type: integer, format: int64, description: Sent and received. Left out if it is not measured.}
+        missed-seconds: {type: integer, format: int64, description: The time of this month in which usage was not measured.}
         checks: {type: array, description: The names of the checks of its readiness that have failed., items: {type: string}}
     SimImport:
       allOf:

@@ -142,6 +142,24 @@ paths:
                           properties:
                             path: {type: string}
                             value: {type: string}
+  /api/v1/targets/{target}/usage:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getUsage
+      x-right: guarded-read
+      tags: [telemetry]
+      summary: Read the bytes that the devices of an Aether site have used in a month
+      description: It covers the devices that you may read, and whose cards the adapter holds at the site's core; at most 50,000.
+      parameters:
+        - {name: path, in: query, required: true, description: 'A site, a device group or a device.', schema: {type: string}}
+        - {name: last-month, in: query, description: The month before the present one., schema: {type: boolean}}
+        - {name: limit, in: query, description: How many devices are listed; 10 by default., schema: {type: integer, minimum: 1, maximum: 50000}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The usage, or why it is not measured.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Usage'}}
   /api/v1/targets/{target}/dials/history:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -244,6 +262,39 @@ paths:
 
 components:
   schemas:
+    Usage:
+      type: object
+      required: [measured, days, devices]
+      properties:
+        measured: &measured {type: string, enum: [fully, partly, not-measured]}
+        reason: {type: string, description: Why the month is not measured.}
+        month: {type: string, description: Such as 2027-01.}
+        time-zone: {type: string, description: Where days and months begin.}
+        uplink: &bytes {type: integer, format: int64, description: Bytes. Left out if they are not measured.}
+        downlink: *bytes
+        days:
+          type: array
+          description: Each day of the month up to today.
+          items:
+            title: UsageDay
+            type: object
+            required: [date, measured]
+            properties:
+              date: {type: string}
+              measured: *measured
+              uplink: *bytes
+              downlink: *bytes
+        devices:
+          type: array
+          description: The heaviest users first.
+          items:
+            title: DeviceUsage
+            type: object
+            required: [device, uplink, downlink]
+            properties:
+              device: {type: string}
+              uplink: {type: integer, format: int64}
+              downlink: {type: integer, format: int64}
     LogLinks:
       type: object
       required: [links, more]

@@ -28,7 +28,33 @@ public final class LocalCommands {
                         7,
                         "plugin-host",
                         _ -> ForwardingCommand.of(
-                                "plugin-host", "Runs a model's plugin in a separate process.", Program.PLUGIN_HOST)));
+                                "plugin-host", "Runs a model's plugin in a separate process.", Program.PLUGIN_HOST)),
+                Job.OPERATE.command(8, "usage-exporter", _ -> usageExporter()));
+    }
+
+    private static Syntax usageExporter() {
+        var exporter = new Syntax("usage-exporter");
+        exporter.describe(
+                "Counts the bytes of each phone at an Open5GS user plane, and serves them to Prometheus.\nIt runs on the user plane's host, and needs nftables and the capability CAP_NET_ADMIN.");
+        var core = exporter.requiredOption("--core URL", "the core's database, as the site's leaf usage/core shows it");
+        var smf = exporter.requiredOption("--smf URL", "the metrics server of the SMF, such as http://127.0.0.4:9090");
+        var data = exporter.requiredOption("--data DIR", "the folder for the totals");
+        var interfaces = exporter.option(
+                "--interface TEXT", "the user plane's TUN devices, with commas between them; default: ogstun", "ogstun");
+        var listen = exporter.option(
+                "--listen HOST:PORT", "where to serve /metrics; default: 127.0.0.1:9476", "127.0.0.1:9476");
+        var zone = exporter.option(
+                "--time-zone TEXT", "where days and months begin, such as Europe/Berlin; default: UTC", "UTC");
+        var interval = exporter.option("--interval SECONDS", "the time between readings, 1 to 60; default: 10", 10);
+        exporter.executes(() -> Program.USAGE_EXPORTER.run(List.of(
+                core.get(),
+                smf.get(),
+                interfaces.get(),
+                listen.get(),
+                data.get(),
+                zone.get(),
+                interval.get().toString())));
+        return exporter;
     }
 
     private static Syntax up() {

@@ -120,6 +120,11 @@ final class Open5gsClient implements SharedClient {
     public JsonNode report(URI database) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         targets.values().forEach(client -> metrics.poll(client.connections(), database, report));
+        if (targets.values().stream()
+                .flatMap(client -> client.connections().cores(database).stream())
+                .anyMatch(HeldCards::isCounted)) {
+            HeldCards.report(Objects.requireNonNull(shared).context(), database, report);
+        }
         return report;
     }
 

@@ -148,4 +148,9 @@ final class Open5gsTranslation implements Translation {
     public ObjectNode state(ConfigNode configuration, Map<URI, JsonNode> reports) {
         return SiteState.of(configuration, reports);
     }
+
+    @Override
+    public ObjectNode state(TargetId id, ConfigNode configuration, Map<URI, JsonNode> reports) {
+        return HeldCards.addTo(state(configuration, reports), id, configuration, reports);
+    }
 }

@@ -303,6 +303,7 @@ final class RefusalsTest {
         "GET,    /api/v1/targets/acme/links,                       200, 404",
         "GET,    /api/v1/transactions/3/links,                     200, 404",
         "GET,    /api/v1/targets/acme/dials/history?path=/site,    404, 404",
+        "GET,    /api/v1/targets/acme/usage?path=/site,            404, 404",
         "GET,    /api/v1/approvals,                                200, 200",
         "POST,   /api/v1/approvals,                                400, 400",
         "GET,    /api/v1/approvals/absent,                         404, 404",

@@ -580,7 +580,7 @@ public final class ObjectsBackend implements Backend {
                                 : new TranslatedState(
                                         configuration,
                                         reports,
-                                        translation.state(ConfigNode.root(configuration), reports)))
+                                        translation.state(target, ConfigNode.root(configuration), reports)))
                 .state();
         ObjectNode state = translated.objectNode().setAll(translated);
         return state.set("trimtab-adapter:systems", health.systems(target)).toString();

@@ -75,4 +75,9 @@ public interface Translation {
     default ObjectNode state(ConfigNode configuration, Map<URI, JsonNode> reports) {
         return JsonNodeFactory.instance.objectNode();
     }
+
+    /** The same for one target. A translation whose state depends on the target overrides both methods. */
+    default ObjectNode state(TargetId target, ConfigNode configuration, Map<URI, JsonNode> reports) {
+        return state(configuration, reports);
+    }
 }

@@ -32,7 +32,8 @@ public final class Aether21Plugin implements ModelPlugin {
                             "trimtab-open5gs",
                             "trimtab-sim-cards",
                             "trimtab-slicing",
-                            "trimtab-subscribers")
+                            "trimtab-subscribers",
+                            "trimtab-usage")
                     .imported("yang/aether/2.1.0", "trimtab-constraints")
                     .imported("yang/extensions/1.0.0", "trimtab-extensions")
                     .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")

@@ -10,6 +10,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** One device, with the little that its owner may know of it. */
 record OwnedDevice(TargetView view, String site, String id) {
@@ -57,7 +58,14 @@ record OwnedDevice(TargetView view, String site, String id) {
         return new MyDeviceDto(target().value(), site, id, name, status(), failed)
                 .withSession(Strings.emptyToNull(card(Content.STATE).text("session")))
                 .withConnected(connected.isEmpty() ? null : !connected.equals("No"))
-                .withReady(readiness.exists() ? Boolean.valueOf(readiness.text("ready")) : null);
+                .withReady(readiness.exists() ? Boolean.valueOf(readiness.text("ready")) : null)
+                .withBytesToday(usage(state, "today"))
+                .withBytesThisMonth(usage(state, "this-month"))
+                .withMissedSeconds(usage(site(Content.STATE), "missed"));
+    }
+
+    private static @Nullable Long usage(DataNode state, String leaf) {
+        return state.at("usage", leaf).exists() ? state.at("usage").number(leaf) : null;
     }
 
     private DataNode device(Content content) {

@@ -102,6 +102,7 @@ public final class TelemetryFeature implements Feature {
         var resource = new DialResource(kernel.reads(), dials);
         routes.answer(TelemetryApi.LIST_DIALS, resource::list);
         routes.answer(TelemetryApi.GET_DIAL_HISTORY, resource::history);
+        routes.answer(TelemetryApi.GET_USAGE, new UsageResource(kernel, dials)::get);
         routes.answer(TelemetryApi.PREVIEW_DIAL, new DialPreviewResource(kernel, changeSets, dials)::post);
         var linkResource = new LinkResource(kernel, history, links);
         routes.answer(TelemetryApi.LIST_LINKS, linkResource::ofNode);

@@ -16,6 +16,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
         Bindings all = section.in(system);
         Map<String, Set<Path>> dials = new TreeMap<>();
-        all.dials().forEach(dial -> add(dial.leaf(), others(dial), dials));
+        all.dials().forEach(dial -> add(
+                dial.leaf(),
+                Stream.concat(others(dial).stream(), Stream.ofNullable(dial.leaf().members())).toList(),
+                dials));
         Map<String, Set<Path>> scrapes = new TreeMap<>();
         all.scrapes().forEach(scrape -> add(scrape.leaf(), List.of(), scrapes));
         return Stream.concat(rules("dial", dials), rules("scrape", scrapes)).toList();
@@ -101,23 +105,41 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         if (versions.isEmpty()) {
             return Optional.of("no version of model " + bound.model() + " has " + wanted + " at " + bound.leaves());
         }
-        return Stream.concat(bound.labels().values().stream(), others.stream())
+        RulePattern members = bound.members();
+        if (members != null && versions.stream().noneMatch(model -> members.in(model).isPresent())) {
+            return Optional.of(members + " is no leaf of model " + bound.model());
+        }
+        String memberKey = members == null ? "" : members.path().elements().getLast().name();
+        return Stream.concat(
+                        unfit(bound, versions, bound.labels().values(), memberKey), unfit(bound, versions, others, ""))
+                .findFirst()
+                .map(other -> other + " is no leaf of the list entries that " + bound.leaves() + " is in, or is secret")
+                .or(() -> bound.labels().values().stream()
+                        .filter(from -> bound.isShared()
+                                && versions.stream()
+                                        .anyMatch(model -> from.in(model)
+                                                .filter(SchemaNode::config)
+                                                .isPresent()))
+                        .findFirst()
+                        .map(from -> "users can write " + from + "; the labels of a shared dial must be state"));
+    }
+
+    private static Stream<RulePattern> unfit(
+            LabelledLeaf bound, List<LoadedModel> versions, Collection<RulePattern> others, String memberKey) {
+        return others.stream()
                 .filter(other -> versions.stream()
                         .noneMatch(model -> other.in(model)
                                 .filter(leaf -> !leaf.isSecret()
                                         && !leaf.isInSecretList()
-                                        && isBeside(leaf, bound.in(model).orElseThrow()))
-                                .isPresent()))
-                .findFirst()
-                .map(other ->
-                        other + " is no leaf of the list entries that " + bound.leaves() + " is in, or is secret");
+                                        && isBeside(leaf, bound.in(model).orElseThrow(), memberKey))
+                                .isPresent()));
     }
 
-    /** Whether each instance of {@code bound} has one instance of {@code other}. */
-    private static boolean isBeside(SchemaNode other, SchemaNode bound) {
+    /** Whether each instance of {@code bound}, or each of its members, has one instance of {@code other}. */
+    private static boolean isBeside(SchemaNode other, SchemaNode bound, String memberKey) {
         return Stream.iterate(other, Objects::nonNull, SchemaNode::parent)
                 .filter(node -> node.kind() == SchemaNode.Kind.LIST)
-                .allMatch(list -> list.path().contains(bound.path()));
+                .allMatch(list -> list.path().contains(bound.path()) || list.keys().equals(List.of(memberKey)));
     }
 
     private static Violation violation(String list, LabelledLeaf bound, String message) {

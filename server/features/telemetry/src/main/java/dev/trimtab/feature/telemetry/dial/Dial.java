@@ -3,6 +3,7 @@ package dev.trimtab.feature.telemetry.dial;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.LeafValues;
@@ -30,11 +31,22 @@ import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
  * @param prometheusFrom the leaf with the URL of each site's Prometheus; null for none
  */
 record Dial(
-        @Setting(Setting.SELF) LabelledLeaf leaf,
+        LabelledLeaf leaf,
         String query,
         @Nullable RulePattern setting,
         @Nullable RulePattern prometheusFrom) {
     private static final String LABELS = "$labels";
+
+    @Binds
+    static Dial of(
+            @Setting(Setting.SELF) LabelledLeaf leaf,
+            String query,
+            @Nullable RulePattern setting,
+            @Nullable RulePattern prometheusFrom,
+            boolean shared,
+            @Nullable RulePattern sumOver) {
+        return new Dial(leaf.with(shared, sumOver), query, setting, prometheusFrom);
+    }
 
     String name() {
         return leaf.name();

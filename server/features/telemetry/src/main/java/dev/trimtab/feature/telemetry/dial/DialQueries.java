@@ -50,7 +50,7 @@ record DialQueries(Prometheus prometheus, SiteAccess access) {
                 .flatMap(series -> series.path("values").valueStream());
     }
 
-    private Prometheus.@Nullable Server server(Bindings bindings, @Nullable SitePrometheus site)
+    Prometheus.@Nullable Server server(Bindings bindings, @Nullable SitePrometheus site)
             throws Prometheus.QueryException {
         if (site == null) {
             return bindings.server();
@@ -70,7 +70,7 @@ record DialQueries(Prometheus prometheus, SiteAccess access) {
     /** Adds the target's label to a site's series that lack it. */
     private static JsonNode labelled(JsonNode result, Dial dial, @Nullable SitePrometheus site) {
         for (JsonNode series : result) {
-            if (site != null && series.path("metric") instanceof ObjectNode labels) {
+            if (site != null && !dial.leaf().isShared() && series.path("metric") instanceof ObjectNode labels) {
                 labels.putIfAbsent(
                         dial.leaf().targetLabel(), new TextNode(site.target().value()));
             }

@@ -48,7 +48,7 @@ record DialValues(LoadedModel model, long transaction, Map<Dial, Map<Path, Objec
             Reading reading = dial.site(target.view(), instance.path())
                     .map(site -> sites.of(dial, site))
                     .orElse(central);
-            Double sample = reading.samples().get(instance.labels());
+            Double sample = reading.sum(instance.series());
             if (sample != null && reading.status() == Dials.Status.OK) {
                 Dial.value(leaf, sample)
                         .ifPresentOrElse(

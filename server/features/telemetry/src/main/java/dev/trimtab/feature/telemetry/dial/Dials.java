@@ -151,11 +151,11 @@ public final class Dials implements AutoCloseable {
                 dial.name(),
                 instance.path(),
                 leaf,
-                reading.status(instance.labels()),
-                reading.ambiguous().contains(instance.labels())
+                reading.status(instance.series()),
+                reading.isAmbiguous(instance.series())
                         ? "Prometheus has several series for this instance"
                         : showsProblem ? reading.problem() : "",
-                Optional.ofNullable(reading.samples().get(instance.labels()))
+                Optional.ofNullable(reading.sum(instance.series()))
                         .flatMap(sample -> Dial.value(leaf, sample))
                         .map(leaf.type()::canonical)
                         .orElse(null),
@@ -179,7 +179,7 @@ public final class Dials implements AutoCloseable {
                     .filter(one -> new RulePattern(leaf).matches(one.path()))
                     .collect(Collectors.groupingBy(
                             one -> dial.site(target.view(), one.path()),
-                            Collectors.mapping(LabelledLeaf.Labelled::labels, Collectors.toSet())));
+                            Collectors.flatMapping(one -> one.series().stream(), Collectors.toSet())));
             if (!labels.isEmpty()) {
                 return history(dial, labels, span);
             }
@@ -187,17 +187,9 @@ public final class Dials implements AutoCloseable {
         throw new Failure.NotFound("there is no dial at " + leaf).asException();
     }
 
-    /** A lost site is not asked: it would use up the queries that others need. */
     private List<Point> history(
             Dial dial, Map<Optional<SitePrometheus>, Set<Map<String, String>>> bySite, Duration span) {
-        if (bySite.keySet().stream()
-                .anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
-            throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
-        }
-        if (!histories.tryAcquire()) {
-            throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
-        }
-        try {
+        return ask(dial, bySite.keySet(), () -> {
             Instant now = clock.instant();
             Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
             var range = new DialQueries.Range(now.minus(span), now, step);
@@ -211,6 +203,24 @@ public final class Dials implements AutoCloseable {
             return sums.entrySet().stream()
                     .map(sum -> new Point(sum.getKey(), sum.getValue()))
                     .toList();
+        });
+    }
+
+    /** Some queries that belong together. */
+    private interface Queries<T> {
+        T send() throws Prometheus.QueryException;
+    }
+
+    /** A lost site is not asked: it would use up the queries that others need. */
+    private <T> T ask(Dial dial, Set<Optional<SitePrometheus>> sites, Queries<T> some) {
+        if (sites.stream().anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
+            throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
+        }
+        if (!histories.tryAcquire()) {
+            throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
+        }
+        try {
+            return some.send();
         } catch (Prometheus.QueryException e) {
             throw (e.isOfQuery()
                             ? new Failure.FailedPrecondition("the query of dial " + dial.name() + " does not work")
@@ -219,6 +229,32 @@ public final class Dials implements AutoCloseable {
         } finally {
             histories.release();
         }
+    }
+
+    /** Sends further queries to the Prometheus of a dial. */
+    @FunctionalInterface
+    public interface Inquiry<T> {
+        T ask(Prometheus prometheus, Prometheus.@Nullable Server server) throws Prometheus.QueryException;
+    }
+
+    /**
+     * Runs an inquiry at the Prometheus that a leaf's dial uses. The caller has to check rights.
+     *
+     * @return empty if the leaf has no dial
+     * @throws FailureException with {@code Unavailable} if Prometheus does not answer
+     */
+    public <T> Optional<T> inquire(VisibleTarget target, Path leaf, Inquiry<T> inquiry) {
+        return of(target)
+                .filter(dial -> dial.leaf().leaves().matches(leaf))
+                .findFirst()
+                .map(dial -> {
+                    Optional<SitePrometheus> site = dial.site(target.view(), leaf);
+                    return ask(
+                            dial,
+                            Set.of(site),
+                            () -> inquiry.ask(
+                                    queries.prometheus(), queries.server(section.in(targets), site.orElse(null))));
+                });
     }
 
     /**

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Prometheus said of one dial.
@@ -55,8 +57,22 @@ record Reading(
     }
 
     /** The status of one instance: what one enterprise's series get wrong is no failure of the others. */
-    Dials.Status status(Map<String, String> labels) {
-        return status == Dials.Status.OK && ambiguous.contains(labels) ? Dials.Status.FAILED : status;
+    Dials.Status status(Set<Map<String, String>> series) {
+        return status == Dials.Status.OK && isAmbiguous(series) ? Dials.Status.FAILED : status;
+    }
+
+    boolean isAmbiguous(Set<Map<String, String>> series) {
+        return series.stream().anyMatch(ambiguous::contains);
+    }
+
+    /** The value of an instance with these series; null if none has a sample, or one is ambiguous. */
+    @Nullable Double sum(Set<Map<String, String>> series) {
+        return isAmbiguous(series)
+                ? null
+                : series.stream()
+                        .flatMap(labels -> Stream.ofNullable(samples.get(labels)))
+                        .reduce(Double::sum)
+                        .orElse(null);
     }
 
     /** The one that follows this, if the query has this result. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReadingTest {
@@ -30,8 +31,12 @@ class ReadingTest {
         Reading reading = Reading.none(Instant.EPOCH).read(dial, series, Instant.EPOCH);
 
         assertThat(reading.samples()).isEqualTo(Map.of(Map.of("enterprise", "north"), 5.0));
-        assertThat(reading.status(Map.of("enterprise", "north"))).isEqualTo(Dials.Status.OK);
-        assertThat(reading.status(Map.of("enterprise", "south"))).isEqualTo(Dials.Status.FAILED);
+        assertThat(reading.status(Set.of(Map.of("enterprise", "north")))).isEqualTo(Dials.Status.OK);
+        assertThat(reading.status(Set.of(Map.of("enterprise", "south")))).isEqualTo(Dials.Status.FAILED);
+        assertThat(reading.sum(Set.of(Map.of("enterprise", "north"), Map.of("enterprise", "west"))))
+                .isEqualTo(5.0);
+        assertThat(reading.sum(Set.of(Map.of("enterprise", "north"), Map.of("enterprise", "south"))))
+                .isNull();
         assertThat(reading.problem()).contains("several series", "south");
     }
 }

@@ -1,0 +1,77 @@
+package dev.trimtab.adapter.open5gs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports the labels by which a site and its devices get their usage. They come from the ledger, so no user can write them. See ADR 166. */
+final class HeldCards {
+    private static final String HOLDERS = "holders";
+    private static final String USAGE = "trimtab-usage:usage";
+
+    private HeldCards() {}
+
+    /** Without sessions nothing is counted, so other sites are spared the work. */
+    static boolean isCounted(Core core) {
+        return core.metrics().containsKey("smf");
+    }
+
+    /** Adds the target of each subscriber that a database has accepted to the database's report. */
+    static void report(ClientContext context, URI database, ObjectNode report) {
+        ObjectNode holders = report.putObject(HOLDERS);
+        context.accepted(Subscriber.KIND, database)
+                .keySet()
+                .forEach(imsi -> context.owner(Subscriber.key(database, imsi))
+                        .ifPresent(target -> holders.put(imsi, target.value())));
+    }
+
+    /** Adds the labels to a target's state, which has an entry for each site with a core. */
+    static ObjectNode addTo(ObjectNode state, TargetId target, ConfigNode configuration, Map<URI, JsonNode> reports) {
+        Map<String, ObjectNode> sites = byKey(state.path(Core.SITES), "site-id");
+        for (ConfigNode site : configuration.entries(Core.SITES, "site-id")) {
+            Optional<Core> core = Core.find(site).filter(HeldCards::isCounted);
+            ObjectNode siteState = sites.get(site.key("site-id"));
+            if (core.isPresent() && siteState != null) {
+                URI database = core.get().addresses().getFirst();
+                siteState.putObject(USAGE).put("core", database.toString());
+                JsonNode report = reports.getOrDefault(database, MissingNode.getInstance());
+                addDevices(siteState, target, site, report.path(HOLDERS));
+            }
+        }
+        return state;
+    }
+
+    private static void addDevices(ObjectNode state, TargetId target, ConfigNode site, JsonNode holders) {
+        Map<String, String> imsis = new HashMap<>();
+        for (ConfigNode card : site.entries("sim-card", "sim-id")) {
+            card.optionalText("imsi")
+                    .filter(imsi -> holders.path(imsi).asText().equals(target.value()))
+                    .ifPresent(imsi -> imsis.put(card.key("sim-id"), imsi));
+        }
+        Map<String, ObjectNode> devices = byKey(state.path("device"), "device-id");
+        for (ConfigNode device : site.entries("device", "device-id")) {
+            device.optionalText("sim-card")
+                    .map(imsis::get)
+                    .ifPresent(imsi -> devices.computeIfAbsent(
+                                    device.key("device-id"),
+                                    id -> state.withArrayProperty("device")
+                                            .addObject()
+                                            .put("device-id", id))
+                            .putObject(USAGE)
+                            .put("imsi", imsi));
+        }
+    }
+
+    private static Map<String, ObjectNode> byKey(JsonNode list, String key) {
+        Map<String, ObjectNode> entries = new HashMap<>();
+        list.forEach(entry -> entries.put(entry.path(key).asText(), (ObjectNode) entry));
+        return entries;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.trimtab.feature.telemetry;
+
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.telemetry.UsageDto;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.read.LeafValues;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.feature.telemetry.dial.Dials;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** {@code /api/v1/targets/{target}/usage}: finds the devices that a reader may ask about. See ADR 166. */
+record UsageResource(Kernel kernel, Dials dials) {
+    private static final int DEVICES_MAX = 50_000;
+    private static final RulePattern MONTH = RulePattern.parse("/site/device/usage/this-month");
+    private static final List<RulePattern> PLACES = Stream.of("/site", "/site/device", "/site/device-group")
+            .map(RulePattern::parse)
+            .toList();
+
+    UsageDto get(Call<?> call) {
+        VisibleTarget target = kernel.reads().read(call.principal(), Action.READ, call.target());
+        boolean isLastMonth = call.query().truth("last-month", false);
+        int limit = (int) call.query().number("limit", 1, DEVICES_MAX, 10);
+        Path place = place(target, call.query().path("path"));
+        String site = key(place.elements().getFirst());
+        DataNode state = DataNode.root(target.view(), Content.STATE).entry("site", "site-id", site);
+        String core = state.at("usage").text("core");
+        if (core.isEmpty()) {
+            return UsageReport.notMeasured(
+                    "Usage needs an Open5GS core whose SMF the site names. SD-Core counts bytes only by address and between two scrapes, which gives no totals for a device.");
+        }
+        Map<String, String> imsis = new TreeMap<>();
+        for (String device : devices(target, place, state)) {
+            String imsi = state.entry("device", "device-id", device).at("usage").text("imsi");
+            Path entry = new Path(List.of(
+                    place.elements().getFirst(), new PathElement("device", Map.of("device-id", device))));
+            if (imsi.matches("\\d+")
+                    && target.visibility().visible(MONTH.beside(entry).path())) {
+                imsis.put(device, imsi);
+            }
+        }
+        if (imsis.isEmpty()) {
+            return UsageReport.notMeasured("The core has no SIM card of this enterprise for it.");
+        }
+        if (imsis.size() > DEVICES_MAX) {
+            throw new Failure.FailedPrecondition("it has more than " + DEVICES_MAX + " devices; ask for a group")
+                    .asException();
+        }
+        return dials.inquire(
+                        target,
+                        MONTH.beside(place).path(),
+                        (prometheus, server) -> new UsageReport(prometheus, server, core, imsis)
+                                .of(isLastMonth, kernel.clock().instant(), limit))
+                .orElseGet(() -> UsageReport.notMeasured("The server's administrator has not added the dials for usage."));
+    }
+
+    private static Path place(VisibleTarget target, Path asked) {
+        if (MONTH.in(target.model()).isEmpty()
+                || PLACES.stream().noneMatch(kind -> kind.matches(asked))
+                || asked.elements().stream().anyMatch(one -> one.keys().size() != 1 || one.hasWildcard())
+                || target.find(asked, Content.CONFIG, false).isEmpty()) {
+            throw new Failure.NotFound("there is no site, device group or device at " + asked).asException();
+        }
+        return target.resolve(asked).path();
+    }
+
+    private static Collection<String> devices(VisibleTarget target, Path place, DataNode site) {
+        PathElement last = place.elements().getLast();
+        return switch (last.name()) {
+            case "site" -> site.entries("device", "device-id").keySet();
+            case "device" -> List.of(key(last));
+            default ->
+                LeafValues.of(new RulePattern(place.child("device").child("device-id")), target).stream()
+                        .map(LeafValues.Found::text)
+                        .toList();
+        };
+    }
+
+    private static String key(PathElement entry) {
+        return Objects.requireNonNull(entry.keys().get(entry.name() + "-id"));
+    }
+}
