@@ -72,6 +72,7 @@ nav:
       - Run a 5G network:
           - how-to/connect-sd-core.md
           - how-to/connect-open5gs.md
+          - how-to/measure-usage.md
           - how-to/import-sim-cards.md
           - how-to/erase-sim-keys.md
           - how-to/onboard-devices.md

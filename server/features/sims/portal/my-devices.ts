@@ -2,6 +2,7 @@ import { Component, computed, inject, resource, signal } from '@angular/core';
 import { Http } from '@portal/api/http';
 import { Problem } from '@portal/api/problem';
 import { url } from '@portal/api/url';
+import { shown } from '@portal/model/values';
 import { Attempt } from '@portal/ui/attempt';
 import { Empty } from '@portal/ui/empty';
 import { latest } from '@portal/ui/latest';
@@ -77,6 +78,15 @@ export class MyDevicesPage {
     if (device.connected) return 'Yes. It is connected now.';
     if (device.ready) return 'Yes. If it does not connect, check its signal and restart it.';
     return 'The network does not say at the moment.';
+  }
+
+  /** The answer to "How much has it used?"; empty if the network does not count. */
+  protected usage(device: MyDevice): string {
+    const [today, month, missed] = [device['bytes-today'], device['bytes-this-month'], device['missed-seconds']];
+    if (month === undefined && missed === undefined) return '';
+    const text = (bytes?: number) => (bytes === undefined ? 'not measured' : shown(bytes, { 'x-yang-units': 'bytes', readOnly: true }));
+    const gap = month !== undefined && missed !== 0 ? ' The month is only partly measured.' : '';
+    return `Today: ${text(today)}. This month: ${text(month)}.${gap}`;
   }
 
   protected ask(key: string): void {

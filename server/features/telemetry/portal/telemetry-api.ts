@@ -3,6 +3,7 @@ import { Basket } from '@portal/api/basket';
 import { Operation } from '@portal/api/change-sets';
 import { Http } from '@portal/api/http';
 import { AnswerOf, QueryOf, url } from '@portal/api/url';
+import { Usage } from './usage';
 
 export type Dial = AnswerOf<'/api/v1/targets/{target}/dials', 'get'>['dials'][number];
 type History = '/api/v1/targets/{target}/dials/history';
@@ -26,6 +27,10 @@ export class Telemetry {
     const history = url('/api/v1/targets/{target}/dials/history', { target });
     const { body, headers } = await this.http.send<AnswerOf<History, 'get'>>('GET', history, { query, signal });
     return { ...body, time: Date.parse(headers.get('Date') ?? '') || Date.now() };
+  }
+
+  usage(target: string, query: QueryOf<'/api/v1/targets/{target}/usage', 'get'>, signal?: AbortSignal): Promise<Usage> {
+    return this.http.get(url('/api/v1/targets/{target}/usage', { target }), query, signal);
   }
 
   /** Runs the query of a dial as the basket and these operations would leave it. */

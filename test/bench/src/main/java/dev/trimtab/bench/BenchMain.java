@@ -100,6 +100,9 @@ public final class BenchMain {
         if (isAsked(names, "open5gs.")) {
             new Open5gsBench(folder).run(show);
         }
+        if (isAsked(names, "usage.")) {
+            new UsageBench(folder).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

@@ -42,7 +42,7 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
         String period = isLastMonth ? "period=\"last-month\"" : "period=\"this-month\"";
         JsonNode months = prometheus.query(server, "max by (date, zone) (" + missed(period) + ")");
         if (months.isEmpty()) {
-            return notMeasured("Prometheus has no current totals of this month from the usage exporter of this core.");
+            return notMeasured("Prometheus has no totals of the month from the usage exporter of this core.");
         }
         if (months.size() > 1) {
             return notMeasured("The usage exporters of this core differ in their time zone or month.");
