@@ -81,6 +81,8 @@ check_deb() {
     sed "s|^ExecStart=|&$root|; /^Documentation=/d" "$root/lib/systemd/system/trimtab.service" >"$unit"
     systemd-analyze verify --recursive-errors=no "$unit"
     systemd-analyze security --offline=true --threshold=15 "$unit" >"$work/security" || fail "the unit is exposed: $(cat "$work/security")"
+    sed "s|^ExecStart=|&$root|; /^Documentation=/d" "$root/lib/systemd/system/trimtab-usage.service" >"$work/trimtab-usage.service"
+    systemd-analyze verify --recursive-errors=no "$work/trimtab-usage.service"
     read -ra start < <(sed -n 's/^ExecStart=//p' "$unit")
     cp -R "$root/etc" "$work/etc"
     local sandbox=(bwrap --unshare-{net,pid,ipc} --die-with-parent --ro-bind / / --proc /proc --dev /dev --bind "$work/etc" /etc
