@@ -6,12 +6,12 @@ export const FEATURE: Extension = {
     { group: 'This server', name: 'Links to logs', ...setting('/system/telemetry/link'), words: 'grafana loki kibana', isUnlisted: true },
   ],
   cards: [
-    { slot: 'node-values', load: () => import('./dial-cards').then(m => m.DialCards) },
     ...['/site', '/site/device-group', '/site/device'].map(at => ({
       slot: 'node-values' as const,
       at,
       load: () => import('./usage-card').then(m => m.UsageCard),
     })),
+    { slot: 'node-values', load: () => import('./dial-cards').then(m => m.DialCards) },
     { slot: 'figure', load: () => import('./dial-sum').then(m => m.DialSum) },
     { slot: 'field', at: '/system/telemetry/dial/query', load: () => import('./dial-preview').then(m => m.DialPreview) },
     { slot: 'alarm', load: () => import('./alarm-links').then(m => m.AlarmLinks) },

@@ -111,7 +111,7 @@ export class UsageCard {
     params: () => ({ target: this.target(), path: this.path() }),
     loader: ({ params: { target, path } }) => this.schemas.at(target, path),
   });
-  private readonly hasUsage = computed(() => this.schema.hasValue() && Boolean(this.schema.value().properties?.['usage']));
+  private readonly hasUsage = computed(() => this.schema.hasValue() && Boolean(this.schema.value().items?.properties?.['usage']));
   protected readonly read = resource({
     params: () => (this.hasUsage() ? { target: this.target(), query: this.query() } : undefined),
     loader: ({ params: { target, query }, abortSignal }) => this.api.usage(target, query, abortSignal),

@@ -29,7 +29,7 @@ public final class LocalCommands {
                         "plugin-host",
                         _ -> ForwardingCommand.of(
                                 "plugin-host", "Runs a model's plugin in a separate process.", Program.PLUGIN_HOST)),
-                Job.OPERATE.command(8, "usage-exporter", _ -> usageExporter()));
+                Job.CONNECT.command(8, "usage-exporter", _ -> usageExporter()));
     }
 
     private static Syntax usageExporter() {

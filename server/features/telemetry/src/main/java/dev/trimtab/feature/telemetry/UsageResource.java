@@ -38,7 +38,7 @@ record UsageResource(Kernel kernel, Dials dials) {
         String core = state.at("usage").text("core");
         if (core.isEmpty()) {
             return UsageReport.notMeasured(
-                    "Usage needs an Open5GS core whose SMF the site names. SD-Core counts bytes only by address and between two scrapes, which gives no totals for a device.");
+                    "It needs an Open5GS core whose SMF the site names. SD-Core counts bytes only by address and between two scrapes, which gives no totals for a device.");
         }
         Map<String, String> imsis = new TreeMap<>();
         for (String device : devices(target, place, state)) {

@@ -74,6 +74,18 @@ record Dial(
         return query(labels.keySet(), name -> "=" + new TextNode(labels.get(name)), site);
     }
 
+    /** The query for the members of an instance, which have too few labels in common to narrow it. */
+    String queryForAny(Collection<Map<String, String>> members, @Nullable SitePrometheus site) {
+        return query(
+                leaf.labelNames(),
+                name -> "=~"
+                        + new TextNode(members.stream()
+                                .map(labels -> labels.getOrDefault(name, "").replaceAll("\\p{Punct}", "\\\\$0"))
+                                .distinct()
+                                .collect(Collectors.joining("|"))),
+                site);
+    }
+
     /** A site's series may lack the target's label. */
     private String query(Collection<String> labels, UnaryOperator<String> matcher, @Nullable SitePrometheus site) {
         return query.replace(
