@@ -40,7 +40,9 @@ public final class LocalCommands {
         var smf = exporter.requiredOption("--smf URL", "the metrics server of the SMF, such as http://127.0.0.4:9090");
         var data = exporter.requiredOption("--data DIR", "the folder for the totals");
         var interfaces = exporter.option(
-                "--interface TEXT", "the user plane's TUN devices, with commas between them; default: ogstun", "ogstun");
+                "--interface TEXT",
+                "the user plane's TUN devices, with commas between them; default: ogstun",
+                "ogstun");
         var listen = exporter.option(
                 "--listen HOST:PORT", "where to serve /metrics; default: 127.0.0.1:9476", "127.0.0.1:9476");
         var zone = exporter.option(

@@ -117,8 +117,8 @@ record Meter(String core, String zone, Reading last, Map<String, Totals> totals)
     private void add(String date, long measuredMillis, Map<String, Bytes> used) {
         Totals before = totals.getOrDefault(date, new Totals(0, new HashMap<>()));
         Map<String, Bytes> phones = before.phones;
-        used.forEach((imsi, bytes) ->
-                phones.merge(phones.size() <= PHONES_MAX || phones.containsKey(imsi) ? imsi : NOBODY, bytes, Bytes::plus));
+        used.forEach((imsi, bytes) -> phones.merge(
+                phones.size() <= PHONES_MAX || phones.containsKey(imsi) ? imsi : NOBODY, bytes, Bytes::plus));
         totals.put(date, new Totals(before.measuredMillis + measuredMillis, phones));
     }
 
@@ -147,11 +147,18 @@ record Meter(String core, String zone, Reading last, Map<String, Totals> totals)
     }
 
     private static StringBuilder family(String name, String help) {
-        return new StringBuilder("# HELP trimtab_usage_%1$s %2$s\n# TYPE trimtab_usage_%1$s gauge\n".formatted(name, help));
+        return new StringBuilder(
+                "# HELP trimtab_usage_%1$s %2$s\n# TYPE trimtab_usage_%1$s gauge\n".formatted(name, help));
     }
 
     private static void series(StringBuilder text, String head, Bytes used) {
-        text.append(head).append(",direction=\"uplink\"} ").append(used.uplink()).append('\n');
-        text.append(head).append(",direction=\"downlink\"} ").append(used.downlink()).append('\n');
+        text.append(head)
+                .append(",direction=\"uplink\"} ")
+                .append(used.uplink())
+                .append('\n');
+        text.append(head)
+                .append(",direction=\"downlink\"} ")
+                .append(used.downlink())
+                .append('\n');
     }
 }

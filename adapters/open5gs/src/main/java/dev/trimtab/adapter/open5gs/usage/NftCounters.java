@@ -40,15 +40,18 @@ final class NftCounters {
 
     /** Replaces the table with an empty one, which {@link #read} knows by {@code id}. */
     void create(String id) throws IOException {
-        String _ = run("""
+        String _ = run(
+                """
                 add table inet %1$s
                 delete table inet %1$s
                 table inet %1$s {
                 %2$s%3$s}
                 """.formatted(
-                name,
-                direction("up", "prerouting priority -450", "iifname", "saddr", id),
-                direction("down", "postrouting priority 450", "oifname", "daddr", id)), "-f", "-");
+                                name,
+                                direction("up", "prerouting priority -450", "iifname", "saddr", id),
+                                direction("down", "postrouting priority 450", "oifname", "daddr", id)),
+                "-f",
+                "-");
     }
 
     /** Both hooks are on the phones' side of NAT. A phone has a whole /64 of IPv6. */

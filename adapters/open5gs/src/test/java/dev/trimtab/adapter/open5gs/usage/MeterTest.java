@@ -27,7 +27,9 @@ class MeterTest {
     }
 
     private String metrics() {
-        return meter.metrics(meter.last().epochMillis()).replace("core=\"core\",", "").replace("\"", "");
+        return meter.metrics(meter.last().epochMillis())
+                .replace("core=\"core\",", "")
+                .replace("\"", "");
     }
 
     @ParameterizedTest
@@ -117,7 +119,9 @@ class MeterTest {
         "6, 61, --interval"
     })
     void wrongOptionIsNamed(int place, String value, String option) {
-        String[] values = {"mongodb://via-a@db:1/open5gs", "http://smf:9090", "ogstun,b", "127.0.0.1:1", "d", "UTC", "60"};
+        String[] values = {
+            "mongodb://via-a@db:1/open5gs", "http://smf:9090", "ogstun,b", "127.0.0.1:1", "d", "UTC", "60"
+        };
         assertThat(ExporterSettings.parse(values).interfaces()).containsExactly("b", "ogstun");
         values[place] = value;
 

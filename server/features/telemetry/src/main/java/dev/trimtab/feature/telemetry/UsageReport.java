@@ -62,8 +62,11 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
                             devices.stream().limit(limit).toList())
                     .withMonth(month.toString())
                     .withTimeZone(zone.getId())
-                    .withUplink(distinct.stream().mapToLong(DeviceUsageDto::uplink).sum())
-                    .withDownlink(distinct.stream().mapToLong(DeviceUsageDto::downlink).sum());
+                    .withUplink(
+                            distinct.stream().mapToLong(DeviceUsageDto::uplink).sum())
+                    .withDownlink(distinct.stream()
+                            .mapToLong(DeviceUsageDto::downlink)
+                            .sum());
         } catch (DateTimeException e) {
             throw new QueryException(true, "the series have no valid date and zone", e);
         }

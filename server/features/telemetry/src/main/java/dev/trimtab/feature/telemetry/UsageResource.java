@@ -43,8 +43,8 @@ record UsageResource(Kernel kernel, Dials dials) {
         Map<String, String> imsis = new TreeMap<>();
         for (String device : devices(target, place, state)) {
             String imsi = state.entry("device", "device-id", device).at("usage").text("imsi");
-            Path entry = new Path(List.of(
-                    place.elements().getFirst(), new PathElement("device", Map.of("device-id", device))));
+            Path entry = new Path(
+                    List.of(place.elements().getFirst(), new PathElement("device", Map.of("device-id", device))));
             if (imsi.matches("\\d+")
                     && target.visibility().visible(MONTH.beside(entry).path())) {
                 imsis.put(device, imsi);
@@ -62,7 +62,8 @@ record UsageResource(Kernel kernel, Dials dials) {
                         MONTH.beside(place).path(),
                         (prometheus, server) -> new UsageReport(prometheus, server, core, imsis)
                                 .of(isLastMonth, kernel.clock().instant(), limit))
-                .orElseGet(() -> UsageReport.notMeasured("The server's administrator has not added the dials for usage."));
+                .orElseGet(
+                        () -> UsageReport.notMeasured("The server's administrator has not added the dials for usage."));
     }
 
     private static Path place(VisibleTarget target, Path asked) {

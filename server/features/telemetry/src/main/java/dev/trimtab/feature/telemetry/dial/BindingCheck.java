@@ -41,10 +41,14 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
         Bindings all = section.in(system);
         Map<String, Set<Path>> dials = new TreeMap<>();
-        all.dials().forEach(dial -> add(
-                dial.leaf(),
-                Stream.concat(others(dial).stream(), Stream.ofNullable(dial.leaf().members())).toList(),
-                dials));
+        all.dials()
+                .forEach(dial -> add(
+                        dial.leaf(),
+                        Stream.concat(
+                                        others(dial).stream(),
+                                        Stream.ofNullable(dial.leaf().members()))
+                                .toList(),
+                        dials));
         Map<String, Set<Path>> scrapes = new TreeMap<>();
         all.scrapes().forEach(scrape -> add(scrape.leaf(), List.of(), scrapes));
         return Stream.concat(rules("dial", dials), rules("scrape", scrapes)).toList();
@@ -106,10 +110,12 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
             return Optional.of("no version of model " + bound.model() + " has " + wanted + " at " + bound.leaves());
         }
         RulePattern members = bound.members();
-        if (members != null && versions.stream().noneMatch(model -> members.in(model).isPresent())) {
+        if (members != null
+                && versions.stream().noneMatch(model -> members.in(model).isPresent())) {
             return Optional.of(members + " is no leaf of model " + bound.model());
         }
-        String memberKey = members == null ? "" : members.path().elements().getLast().name();
+        String memberKey =
+                members == null ? "" : members.path().elements().getLast().name();
         return Stream.concat(
                         unfit(bound, versions, bound.labels().values(), memberKey), unfit(bound, versions, others, ""))
                 .findFirst()
@@ -139,7 +145,8 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     private static boolean isBeside(SchemaNode other, SchemaNode bound, String memberKey) {
         return Stream.iterate(other, Objects::nonNull, SchemaNode::parent)
                 .filter(node -> node.kind() == SchemaNode.Kind.LIST)
-                .allMatch(list -> list.path().contains(bound.path()) || list.keys().equals(List.of(memberKey)));
+                .allMatch(list ->
+                        list.path().contains(bound.path()) || list.keys().equals(List.of(memberKey)));
     }
 
     private static Violation violation(String list, LabelledLeaf bound, String message) {

@@ -43,8 +43,7 @@ record DialQueries(Prometheus prometheus, SiteAccess access) {
         Map<String, String> common = new TreeMap<>(instances.iterator().next());
         instances.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));
         String query = dial.leaf().members() == null ? dial.queryFor(common, site) : dial.queryForAny(instances, site);
-        JsonNode result = prometheus.range(
-                server(bindings, site), query, range.start(), range.end(), range.step());
+        JsonNode result = prometheus.range(server(bindings, site), query, range.start(), range.end(), range.step());
         return labelled(result, dial, site)
                 .valueStream()
                 .filter(series -> instances.contains(dial.identify(series)))

@@ -213,7 +213,8 @@ public final class Dials implements AutoCloseable {
 
     /** A lost site is not asked: it would use up the queries that others need. */
     private <T> T ask(Dial dial, Set<Optional<SitePrometheus>> sites, Queries<T> some) {
-        if (sites.stream().anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
+        if (sites.stream()
+                .anyMatch(site -> site.isPresent() && reader.of(dial, site).status() == Status.UNAVAILABLE)) {
             throw new Failure.Unavailable("a site's Prometheus", Duration.ofSeconds(10)).asException();
         }
         if (!histories.tryAcquire()) {

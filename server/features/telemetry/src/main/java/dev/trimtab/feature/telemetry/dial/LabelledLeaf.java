@@ -63,7 +63,8 @@ record LabelledLeaf(
     }
 
     List<String> labelNames() {
-        return Stream.concat(isShared() ? Stream.empty() : Stream.of(targetLabel), labels.keySet().stream()).toList();
+        return Stream.concat(isShared() ? Stream.empty() : Stream.of(targetLabel), labels.keySet().stream())
+                .toList();
     }
 
     /** One for each list entry that can have the leaf, and has a value for each label; only in the entries that lead to {@code near}. */
@@ -107,7 +108,8 @@ record LabelledLeaf(
         SchemaNode node = model.root();
         for (PathElement element : pattern.path().elements()) {
             node = node == null ? null : node.child(element.name());
-            boolean isOpen = node != null && element.keys().isEmpty() && node.keys().equals(List.of(key));
+            boolean isOpen =
+                    node != null && element.keys().isEmpty() && node.keys().equals(List.of(key));
             path = path.child(isOpen ? new PathElement(element.name(), Map.of(key, value)) : element);
         }
         return new RulePattern(path);
