@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs.usage;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -53,7 +54,7 @@ class MeterTest {
 
         read(noon.plusSeconds(seconds), 570, after);
 
-        assertThat(meter.totals().get("2027-01").phones())
+        assertThat(requireNonNull(meter.totals().get("2027-01")).phones())
                 .containsEntry(owner, new Bytes(70, 0))
                 .allSatisfy((imsi, bytes) -> assertThat(imsi.equals(owner) || bytes.equals(Bytes.NONE))
                         .isTrue());
