@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.fixtures.open5gs.Operator;
 import java.net.URI;
@@ -13,8 +14,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StateTest extends DatabaseFixture {
+    /** Without the labels for usage, which UsageTest covers. */
     private JsonNode site() {
-        return Enterprise.parse(adapter.state(ACME).replace("'", "")).at("/onf-site:site/0");
+        JsonNode site = Enterprise.parse(adapter.state(ACME).replace("'", "")).at("/onf-site:site/0");
+        site.path("device").forEach(device -> ((ObjectNode) device).remove("trimtab-usage:usage"));
+        return site;
     }
 
     @Test
