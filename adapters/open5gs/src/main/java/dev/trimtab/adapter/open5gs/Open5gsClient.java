@@ -119,12 +119,12 @@ final class Open5gsClient implements SharedClient {
     @Override
     public JsonNode report(URI database) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        targets.values().forEach(client -> metrics.poll(client.connections(), database, report));
         if (targets.values().stream()
                 .flatMap(client -> client.connections().cores(database).stream())
                 .anyMatch(HeldCards::isCounted)) {
             HeldCards.report(Objects.requireNonNull(shared).context(), database, report);
         }
+        targets.values().forEach(client -> metrics.poll(client.connections(), database, report));
         return report;
     }
 
