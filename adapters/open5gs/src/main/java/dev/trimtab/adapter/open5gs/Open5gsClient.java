@@ -121,6 +121,11 @@ final class Open5gsClient implements SharedClient {
     @Override
     public JsonNode report(URI database) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
+        if (targets.values().stream()
+                .flatMap(client -> client.connections().cores(database).stream())
+                .anyMatch(HeldCards::isCounted)) {
+            HeldCards.report(Objects.requireNonNull(shared).context(), database, report);
+        }
         targets.values().forEach(client -> metrics.poll(client.connections(), database, report));
         addSessions(database, report);
         return report;

@@ -42,15 +42,15 @@ record DialQueries(Prometheus prometheus, SiteAccess access) {
             throws Prometheus.QueryException {
         Map<String, String> common = new TreeMap<>(instances.iterator().next());
         instances.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));
-        JsonNode result = prometheus.range(
-                server(bindings, site), dial.queryFor(common, site), range.start(), range.end(), range.step());
+        String query = dial.leaf().members() == null ? dial.queryFor(common, site) : dial.queryForAny(instances, site);
+        JsonNode result = prometheus.range(server(bindings, site), query, range.start(), range.end(), range.step());
         return labelled(result, dial, site)
                 .valueStream()
                 .filter(series -> instances.contains(dial.identify(series)))
                 .flatMap(series -> series.path("values").valueStream());
     }
 
-    private Prometheus.@Nullable Server server(Bindings bindings, @Nullable SitePrometheus site)
+    Prometheus.@Nullable Server server(Bindings bindings, @Nullable SitePrometheus site)
             throws Prometheus.QueryException {
         if (site == null) {
             return bindings.server();
@@ -70,7 +70,7 @@ record DialQueries(Prometheus prometheus, SiteAccess access) {
     /** Adds the target's label to a site's series that lack it. */
     private static JsonNode labelled(JsonNode result, Dial dial, @Nullable SitePrometheus site) {
         for (JsonNode series : result) {
-            if (site != null && series.path("metric") instanceof ObjectNode labels) {
+            if (site != null && !dial.leaf().isShared() && series.path("metric") instanceof ObjectNode labels) {
                 labels.putIfAbsent(
                         dial.leaf().targetLabel(), new TextNode(site.target().value()));
             }
