@@ -303,7 +303,7 @@ it('shows a change while it is checked, and a loss with the commit before it', a
   await page.route('**/losses', route => route.fulfill({ json: { working: 0, losses } }));
   await page.goto(`${portal.url}/portal/targets/north-2`);
   const card = page.getByRole('region', { name: 'Lost neighbours' });
-  await card.getByText('of the BGP neighbours: down').waitFor();
+  await card.getByText('(BGP neighbours): down').waitFor();
   await card.getByRole('listitem').filter({ hasText: 'Name the uplink' }).getByRole('link', { name: 'Undo', exact: true }).first().waitFor();
   await look(portal, page, 'routers loss');
 });

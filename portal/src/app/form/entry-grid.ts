@@ -78,7 +78,9 @@ export class EntryGrid {
     this.columns()
       .values.filter(column => this.columns().areChosen || this.rows().some(({ entry }) => portCell(entry, column)))
       .map(column => {
-        const editable = this.fields().find(({ key }) => column.some(field => field.key === key && !isState(field.schema)));
+        // One form cannot stand for several leaves, such as the source in IPv4 and in IPv6.
+        const settable = this.fields().filter(({ key }) => column.some(field => field.key === key && !isState(field.schema)));
+        const editable = settable.length === 1 ? settable[0] : undefined;
         return { fields: column, title: titleOf(column[0].name, column[0].schema), editable };
       }),
   );

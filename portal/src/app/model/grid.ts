@@ -3,7 +3,11 @@ import { Field, layout, putAt } from './fields';
 import { Health, healthOf } from './health';
 import { formatPath, Path, schemaPath } from './path';
 import { isPortList, portCell, portColumns, portHealth } from './ports';
-import { keysOf, Schema } from './schema';
+import { isState, keysOf, Schema } from './schema';
+
+/** The rules of OpenConfig's and the IETF's access lists, and the leaves that tell them apart. */
+const RULE_LIST = /^(acl-entry|ace)$/;
+const RULE_COLUMNS = [/^description$/, /^forwarding(-action)?$/, /^source-(address|ipv.-network)$/, /^destination-(address|ipv.-network)$/, /^protocol$/, /^destination-port$/];
 
 /** One entry of a list, with the values that its grid needs. */
 export interface GridRow {
@@ -36,7 +40,12 @@ export function gridColumns(path: Path, list: Schema, chosen: string[] = [], mor
   const isOfPorts = isPortList(schemaPath(path).slice(1));
   const ports = isOfPorts ? portColumns(list) : [[], []];
   const named = chosen.length ? chosen : list['x-hint']?.column;
-  const usual = () => (isOfPorts ? ports.slice(1) : [columns(list).title ?? [], columns(list).fields.map(({ key }) => key)].flat().map(key => [fieldAt(key)]));
+  const usual = () => {
+    if (isOfPorts) return ports.slice(1);
+    if (RULE_LIST.test(path.at(-1)?.name ?? '')) return RULE_COLUMNS.map(name => fields.filter(field => name.test(field.name) && !isState(field.schema)));
+    const { title, fields: short } = columns(list);
+    return [...(title ? [fieldAt(title)] : []), ...short].map(field => [field]);
+  };
   const first = named?.map(key => [fieldAt(key)]) ?? usual();
   const isShown = (key: string) => first.flat().some(field => field.key === key);
   const values = [...first, ...more.filter(key => !isShown(key)).map(key => [fieldAt(key)])]

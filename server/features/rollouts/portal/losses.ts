@@ -1,11 +1,13 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
+import { Problem } from '@portal/api/problem';
 import { Targets } from '@portal/api/targets';
 import { Transactions } from '@portal/api/transactions';
 import { parsePath } from '@portal/model/path';
 import { sentence } from '@portal/model/values';
 import { mayUndo } from '@portal/ui/access';
 import { Ago } from '@portal/ui/ago';
+import { Attempt } from '@portal/ui/attempt';
 import { ChangeTitle } from '@portal/ui/change-title';
 import { latest } from '@portal/ui/latest';
 import { PlaceLink } from '@portal/ui/place-link';
@@ -25,7 +27,7 @@ const PACE = 5000;
   selector: 'tt-losses',
   imports: [Ago, ChangeTitle, PlaceLink, ProblemNote, RouterLink],
   templateUrl: './losses.html',
-  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } ul + b { margin-top: 6px; } a { text-decoration: underline; }',
+  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } ul + b { margin-top: 6px; } li + li { margin-top: 4px; } .by { margin-inline: 8px; } a, .link { text-decoration: underline; }',
   host: { '[style.display]': 'shown() || found.error() ? null : "none"' },
 })
 export class Losses {
@@ -35,6 +37,7 @@ export class Losses {
   readonly target = input.required<string>();
 
   protected readonly minutes = MINUTES;
+  protected readonly attempt = new Attempt();
   protected readonly sentence = sentence;
   protected readonly mayUndo = mayUndo(computed(() => (this.shown() ? [this.target()] : [])));
   protected readonly found = resource({
@@ -55,7 +58,8 @@ export class Losses {
       });
       const reachesBack = !next || Date.parse(transactions.at(-1)!.time) < Math.min(...times) - MINUTES * 60_000;
       const isCut = changes.length > CHANGES_MAX || !reachesBack;
-      return { loss: { entries, more: losses.length - entries.length, changes: changes.slice(0, CHANGES_MAX), isCut, drift: state?.drift } };
+      const isCompared = Date.parse(state?.drift?.checked ?? '') >= Math.max(...times);
+      return { loss: { entries, more: losses.length - entries.length, changes: changes.slice(0, CHANGES_MAX), isCut, drift: state?.drift, isCompared } };
     },
   });
   private readonly last = latest(this.found, this.target);
@@ -63,5 +67,12 @@ export class Losses {
 
   constructor() {
     refresh(() => this.found.reload(), PACE);
+  }
+
+  protected compare(): Promise<boolean> {
+    return this.attempt.run(async () => {
+      if (!(await this.targets.drift(this.target())).known) throw Problem.local('The device cannot be compared now.');
+      this.found.reload();
+    });
   }
 }

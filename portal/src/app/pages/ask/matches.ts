@@ -1,103 +1,98 @@
-import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
-import { toObservable, toSignal } from '@angular/core/rxjs-interop';
-import { debounceTime } from 'rxjs';
-import { Bulk, Question, Rows } from '../../api/bulk';
-import { search as queryText } from '../../api/http';
+import { Component, inject, input, resource } from '@angular/core';
+import { Bulk, Question } from '../../api/bulk';
+import { Problem } from '../../api/problem';
 import { Schemas } from '../../api/schemas';
-import { url } from '../../api/url';
-import { EntryGrid } from '../../form/entry-grid';
-import { entryFrom, gridColumns, GridRow } from '../../model/grid';
+import { Target, Targets } from '../../api/targets';
+import { gridColumns } from '../../model/grid';
 import { someNames } from '../../model/names';
-import { formatPath, parsePath, Path } from '../../model/path';
-import { BulkActions } from '../../ui/bulk-actions';
-import { latest } from '../../ui/latest';
+import { parsePath, schemaPath } from '../../model/path';
 import { MessagePipe } from '../../ui/message-pipe';
-import { neighboursOf } from '../../ui/neighbours';
 import { ProblemNote } from '../../ui/problem-note';
+import { ModelMatches, Table } from './model-matches';
 
-const PAGE = 100;
-const TYPING_PAUSE = 250;
+/** Each model takes two requests. */
+const MODELS_MAX = 30;
 
-/** The answer to a question over many targets, as a grid with pages. Its columns are those of the first match's model. */
+/** The answer to a question over many targets. Models with the same columns share a grid. */
 @Component({
   selector: 'tt-matches',
-  imports: [BulkActions, EntryGrid, MessagePipe, ProblemNote],
-  templateUrl: './matches.html',
-  styles: '.card, .row, tt-problem, .wrong { margin-top: 16px; } p { overflow-wrap: anywhere; }',
+  imports: [MessagePipe, ModelMatches, ProblemNote],
+  template: `
+    @if (found.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="found.reload()" />
+    } @else if (found.value(); as all) {
+      @for (some of all.unchecked; track some.reason) {
+        <p class="wrong">Not checked on {{ someNames(some.targets) }}: {{ some.reason | message }}.</p>
+      }
+      @for (table of all.tables; track table) {
+        <tt-model-matches [table]="table" [isOneOfSeveral]="all.tables.length > 1" [isCurrent]="isCurrent()" />
+      } @empty {
+        <p role="status"><strong>Nothing matches.</strong></p>
+      }
+      @if (all.isCut) {
+        <p class="wrong">The targets have more than {{ modelsMax }} models, and the others are not shown. Select fewer targets.</p>
+      }
+    } @else {
+      <p class="soft">Waiting for the answer.</p>
+    }
+  `,
+  styles: 'p, tt-problem { margin-top: 16px; overflow-wrap: anywhere; }',
 })
 export class Matches {
   private readonly bulk = inject(Bulk);
   private readonly schemas = inject(Schemas);
+  private readonly targets = inject(Targets);
   readonly question = input.required<Question>();
   /** False while the form has another question, which an action would ignore. */
   readonly isCurrent = input.required<boolean>();
 
   protected readonly someNames = someNames;
-  protected readonly list = resource({
+  protected readonly modelsMax = MODELS_MAX;
+  protected readonly found = resource({
     params: () => this.question(),
     loader: async ({ params, abortSignal }) => {
-      const { rows, columns, unchecked } = await this.bulk.page({ ...params, limit: 1, count: false }, abortSignal);
-      if (!rows.length) return { unchecked };
-      const path = parsePath(rows[0].path);
-      const schema = await this.schemas.at(rows[0].target, path);
-      const grid = params.fields ? gridColumns(path, schema, columns) : gridColumns(path, schema, [], columns);
-      // Other models may lack a leaf that nobody has asked for.
-      const fields = grid.leaves.map(({ key }) => (columns.includes(key) ? key : `${key}?`)).join(',');
-      return { found: { question: { ...params, fields: fields || undefined }, target: rows[0].target, name: path.at(-1)?.name ?? 'target', schema, grid } };
+      const { rows, columns, unchecked = [] } = await this.bulk.page({ ...params, limit: 1, count: false }, abortSignal);
+      if (!rows.length) return { unchecked, tables: [], isCut: false };
+      const samples = await this.samples(params.selector, abortSignal);
+      const tables = await Promise.all(samples.slice(0, MODELS_MAX).map(sample => this.tableOf(sample, params, columns)));
+      const alike = Map.groupBy(tables.flat(), ({ question }) => question.fields);
+      const merged = [...alike.values()].map(all => {
+        const models = all.flatMap(({ models }) => models);
+        return { ...all[0], models, question: { ...all[0].question, selector: narrowed(params.selector, 'in', models) } };
+      });
+      return { unchecked: [], tables: merged, isCut: samples.length > MODELS_MAX };
     },
   });
-  protected readonly found = computed(() => (this.list.hasValue() ? this.list.value().found : undefined));
-  protected readonly typed = linkedSignal({ source: this.question, computation: () => '' });
-  private readonly search = toSignal(toObservable(this.typed).pipe(debounceTime(TYPING_PAUSE)), { initialValue: '' });
-  private readonly asked = computed(() => {
-    const found = this.found();
-    return found && { ...found.question, search: this.search().trim() || undefined };
-  });
-  /** The cursors that led to the page. */
-  protected readonly way = linkedSignal({ source: this.asked, computation: (): string[] => [] });
-  /** A page does not wait for the count, which asks every target. */
-  protected readonly page = resource({
-    params: () => this.asked() && { asked: this.asked()!, cursor: this.way().at(-1) },
-    loader: async ({ params: { asked, cursor }, abortSignal }) => ({
-      asked,
-      ...(await this.bulk.page({ ...asked, cursor, limit: PAGE, count: false }, abortSignal)),
-    }),
-  });
-  protected readonly shown = latest(this.page, this.found);
-  /** The question that the rows on the screen answer. */
-  private readonly answered = computed(() => this.shown()?.asked);
-  protected readonly totals = resource({
-    params: () => this.answered(),
-    loader: ({ params, abortSignal }) => this.bulk.page({ ...params, limit: 1 }, abortSignal),
-  });
-  protected readonly counted = computed(() => (this.totals.hasValue() ? this.totals.value() : undefined));
-  protected readonly unchecked = computed(() => (this.counted() ?? this.shown() ?? (this.list.hasValue() ? this.list.value() : {})).unchecked ?? []);
-  protected readonly rows = computed(() => this.rowsOf(this.shown()?.rows ?? []));
-  protected readonly key = computed(() => JSON.stringify(this.answered()));
-  protected readonly all = computed(() => {
-    const question = this.answered();
-    return async (path?: Path) => this.rowsOf(question ? await this.bulk.matches({ ...question, path: path ? formatPath(path) : question.path }) : []);
-  });
-  protected readonly targets = computed(() => {
-    const all = this.all();
-    return async () => [...new Set((await all()).map(({ target }) => target))];
-  });
-  protected readonly neighbours = neighboursOf(computed(() => (this.found()?.grid.isOfPorts ? this.rows() : [])));
 
-  private rowsOf(rows: Rows['rows']): GridRow[] {
-    const leaves = this.found()?.grid.leaves ?? [];
-    return rows.map(({ target, path, values }) => ({ target, path: parsePath(path), entry: entryFrom(values, leaves) }));
+  /** One target of each model. */
+  private async samples(selector: string | undefined, signal: AbortSignal): Promise<Target[]> {
+    const samples: Target[] = [];
+    while (samples.length <= MODELS_MAX) {
+      const seen = samples.map(({ model }) => model);
+      const { entries } = await this.targets.select({ selector: narrowed(selector, 'notin', seen), limit: 1 }, signal);
+      if (!entries.length) break;
+      samples.push(entries[0]);
+    }
+    return samples;
   }
 
-  protected file(format: 'csv' | 'xlsx'): string {
-    return url('/api/v1/rows') + queryText({ ...this.answered(), format });
+  /** None for a model that lacks the list. */
+  private async tableOf(sample: Target, question: Question, asked: string[]): Promise<Table[]> {
+    const path = parsePath(question.path);
+    try {
+      const schema = await this.schemas.get(sample, schemaPath(path));
+      const grid = question.fields ? gridColumns(path, schema, asked) : gridColumns(path, schema, [], asked);
+      // Another version may lack a leaf that nobody has asked for.
+      const fields = grid.leaves.map(({ key }) => (asked.includes(key) ? key : `${key}?`)).join(',') || undefined;
+      return [{ question: { ...question, fields }, models: [sample.model], target: sample.name, name: path.at(-1)?.name ?? 'target', schema, grid }];
+    } catch (error) {
+      if (Problem.from(error).status !== 404) throw error;
+      return [];
+    }
   }
+}
 
-  protected back(): void {
-    this.way.update(way => way.slice(0, -1));
-  }
-
-  protected next(cursor: string): void {
-    this.way.update(way => [...way, cursor]);
-  }
+function narrowed(selector: string | undefined, how: 'in' | 'notin', models: string[]): string {
+  const parts = [selector === '*' ? '' : selector, models.length ? `trimtab/model ${how} (${models.join(',')})` : ''];
+  return parts.filter(Boolean).join(',') || '*';
 }

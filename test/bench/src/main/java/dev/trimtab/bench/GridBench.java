@@ -67,6 +67,7 @@ final class GridBench {
                     long start = System.nanoTime();
                     rest.send("GET", "/api/v1/targets?selector=group&details=true&limit=1", "");
                     rest.send("GET", rows + "&limit=1", "");
+                    rest.send("GET", "/api/v1/targets?selector=group&details=true&limit=1", "");
                     rest.send("GET", rows + "&limit=100&fields=description,mtu,vlans", "");
                     return FleetBench.secondsSince(start) * 1000;
                 })

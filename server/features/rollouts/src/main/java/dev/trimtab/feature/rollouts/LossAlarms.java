@@ -129,7 +129,7 @@ final class LossAlarms implements AlarmSource {
         }
         losing.add(target);
         if (isKnown) {
-            findings.raise(new Finding(id, Severity.MAJOR, losses.text()).after(DELAY));
+            findings.raise(new Finding(id, Severity.MAJOR, target + " has lost " + losses.counts()).after(DELAY));
         } else {
             findings.keep(id::equals);
         }

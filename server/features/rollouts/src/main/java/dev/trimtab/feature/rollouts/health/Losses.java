@@ -155,12 +155,12 @@ public record Losses(Map<String, Known> entries) {
     }
 
     /** Counts the lost entries of each list. It names none, since not each reader of the target may know them. */
-    public String text() {
+    public String counts() {
         return lost().values().stream()
                 .collect(Collectors.groupingBy(Known::title, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(list -> list.getValue() + " of the " + list.getKey().replaceFirst(" up$", ""))
-                .collect(Collectors.joining(" and ", "", " stopped working"));
+                .map(list -> list.getValue() + " of its " + list.getKey().replaceFirst(" up$", ""))
+                .collect(Collectors.joining(" and "));
     }
 }
