@@ -51,7 +51,8 @@ export class Losses {
         this.transactions.list({ target, limit: SEARCHED }, abortSignal),
         this.targets.get(target),
       ]);
-      const changes = transactions.filter(({ time }) => isJustBefore(Date.parse(time)));
+      // An import has changed nothing at the device, so its undo brings nothing back.
+      const changes = transactions.filter(({ time, targets }) => isJustBefore(Date.parse(time)) && !targets.some(one => one.target === target && one.imported));
       const entries = losses.slice(0, LOSSES_MAX).map(one => {
         const place = parsePath(one.path);
         return { ...one, place, name: Object.values(place.at(-1)?.keys ?? {}).join(' '), what: one.what.replace(/ up$/, '') };

@@ -281,6 +281,7 @@ components:
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         only-ownership: {type: boolean, description: True if services changed who owns values and no value. Only where one transaction is read.}
         migrated: {$ref: '#/components/schemas/ApiMigrated'}
+        imported: {type: boolean, description: True if the change is an import from a backend or the undo of one. Neither changes that backend.}
     TransactionRequest:
       type: object
       required: [operations]

@@ -139,6 +139,8 @@ class StoredFeaturesTest {
         awaitUndoAtTheDevice();
         JsonNode imported =
                 find(expected("transactions").required("transactions"), "comment", "imported from the backend");
+        assertThat(server.get("/api/v1/transactions/" + imported.required("transaction")).findValuesAsText("imported"))
+                .containsExactly("true");
 
         JsonNode undo =
                 server.send("POST", "/api/v1/transactions/" + imported.required("transaction") + "/rollback", "");

@@ -68,7 +68,8 @@ public record TransactionJson(Backends backends, PastService past) {
                             results.containsKey(target) && results.get(target).hasOnlyOverwritten()),
                     part.edits(),
                     part.onlyOwnership(),
-                    part.migrated()));
+                    part.migrated(),
+                    nullIfFalse(change.lineage().importedFrom() != null)));
         });
         return new TransactionDto(one.index(), one.time(), one.principal(), one.comment(), undoneBy, targets);
     }
