@@ -118,3 +118,25 @@ it("edits one cell on a switch's own page, and only the ticked rows of many", as
   await button(page, 'Commit to 2 switches').waitFor();
   await page.getByRole('heading', { name: '3 changes, not committed yet' }).waitFor();
 });
+
+it('gives another model its own grid, and none for a list that it lacks', async test => {
+  const text = 'module spine { namespace urn:spine; prefix s; container interfaces { list interface { key name; leaf name { type string; } leaf speed { type uint16; } } } }';
+  const path = '/system/targets/target[name=spine-1]';
+  await portal.request('PUT', '/api/v1/models/spine/1.0.0', { source: [{ 'file-name': 'spine.yang', text, implemented: true }] });
+  await system('update', [[path, { model: 'spine', version: '1.0.0' }]]);
+  test.after(async () => {
+    await system('delete', [[path]]);
+    await portal.request('DELETE', '/api/v1/models/spine/1.0.0');
+  });
+  await commit([{ operation: 'update', target: 'spine-1', path: '/', value: { interfaces: { interface: [{ name: 'up1', speed: 400 }] } } }]);
+  const asked = list => `ask?${new URLSearchParams({ selector: 'trimtab/model in (edge,spine)', path: list })}`;
+
+  const page = await portal.signedIn(asked('/interfaces/interface'));
+  await page.getByRole('row', { name: /spine-1 up1 400/ }).waitFor();
+  await page.getByRole('row', { name: /edge-12 eth2 up Yes desk/ }).waitFor();
+  await look(portal, page, 'grid two models');
+
+  await page.goto(`${portal.url}/portal/${asked('/acl/rule')}`);
+  await page.getByRole('row', { name: /edge-12 deny-all/ }).waitFor();
+  assert.equal(await page.getByRole('table').count(), 1);
+});
