@@ -73,7 +73,7 @@ it('adds a VLAN to twelve trunks in waves in 8 clicks', async () => {
   await page.getByText('Matches: 12.').waitFor();
   await page.getByLabel('Tick all').check();
   await button(page, 'Trunk VLANs').click();
-  await enter(page.locator('tt-many-control input'), '30');
+  await enter(page.locator('tt-many-control input'), '30, 40');
   await look(portal, page, 'grid vlan');
   await button(page, 'Add to 12 interfaces').click();
   await page.getByLabel('In waves').check();
@@ -83,7 +83,7 @@ it('adds a VLAN to twelve trunks in waves in 8 clicks', async () => {
   await page.getByText('completed', { exact: true }).waitFor();
 
   assert.equal(await clicks(), 8);
-  assert.deepEqual(JSON.parse(/"trunk-vlans":(\[.*?])/.exec(await data('edge-12', '/interfaces'))[1]).sort(), [10, 20, 30]);
+  assert.deepEqual(JSON.parse(/"trunk-vlans":(\[.*?])/.exec(await data('edge-12', '/interfaces'))[1]).sort(), [10, 20, 30, 40]);
 });
 
 it('puts a rule before deny-all in 8 clicks', async () => {

@@ -72,8 +72,13 @@ export class ManyControl implements FormValueControl<string[]> {
     this.add();
   }
 
-  protected type(text: string): void {
-    const items = this.items();
+  /** A comma ends a value, unless values may contain one. */
+  protected type(typed: string): void {
+    const isValue = (one: string) => !check(one, this.item());
+    const parts = isValue(typed) ? [typed] : typed.split(',').map(part => part.trimStart());
+    const ended = parts.slice(0, -1).every(part => part && isValue(part)) ? parts : [typed];
+    const text = ended.pop()!;
+    const items = [...this.items(), ...ended.filter(part => !this.items().includes(part))];
     this.fault.set('');
     this.next.set(text);
     this.value.set(text ? [...items, text] : items);

@@ -108,12 +108,13 @@ export function verdict({ isConnected, alarms, waiting, hasFailed, figures }: Kn
   const open = alarms ? openCount(alarms) : 0;
   const waits = waiting === 1 ? 'one thing waits for you' : `${waiting} things wait for you`;
   if (open) return not(`${open === 1 ? 'One alarm' : `${open} alarms`}${waiting ? `, and ${waits}` : ''}`);
-  if (waiting) return not(waits[0].toUpperCase() + waits.slice(1));
+  const shelved = alarms?.counts['shelved'];
+  const faults = [...failing(figures ?? []), ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : [])];
+  const listed = (phrases: string[]) => not(phrases.join(', and ').replace(/^o/, 'O'));
+  if (waiting) return listed([...faults, waits]);
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
   if (alarms === undefined || waiting === undefined || !figures) return not('Checking');
-  const shelved = alarms?.counts['shelved'];
-  const faults = [...failing(figures), ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : [])];
-  if (faults.length && (!alarms || alarms.well)) return not(faults.join(', and ').replace(/^o/, 'O'));
+  if (faults.length && (!alarms || alarms.well)) return listed(faults);
   if (!alarms) return not('Nothing waits for you');
   if (alarms.well) return { text: 'All is well', isWell: true };
   const behind = alarms.backendsNotInSync;
