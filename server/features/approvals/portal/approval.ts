@@ -70,6 +70,10 @@ export class ApprovalPage {
   protected readonly me = computed(() => this.session.person()?.name);
   protected readonly mayCommit = computed(() => !!this.shown()?.mayCommit);
   protected readonly isProposal = computed(() => this.shown()?.committer === 'writer');
+  protected readonly isRepeated = computed(() => {
+    const { changeSet, call, committer = 'author', status } = this.shown() ?? {};
+    return !changeSet && !call && committer === 'author' && (status === 'waiting' || status === 'approved');
+  });
   protected readonly lacksApprover = computed(() => this.shown()?.warnings?.some(one => one.includes('An administrator')));
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 

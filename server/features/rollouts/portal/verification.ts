@@ -119,10 +119,11 @@ export class VerificationTable {
 
   protected readonly words = { verdict: VERDICT };
   protected readonly outcome = computed(() => {
-    const { outcome, blindSpots, unconfirmedUndo } = this.result();
+    const { outcome, blindSpots, unconfirmedUndo, differences, unlisted } = this.result();
     if (unconfirmedUndo?.length) {
       return UNDO_UNCONFIRMED;
     }
+    if (outcome === 'recovered' && !differences.length && !unlisted) return { ...OUTCOME[outcome], text: 'undone' };
     return outcome === 'passed' && blindSpots?.length ? PASSED_IN_PART : OUTCOME[outcome];
   });
   protected readonly isUndone = computed(() => this.result().outcome.endsWith('recovered'));

@@ -1,5 +1,9 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.log.history.ReverseHistory;
+import com.google.common.collect.Iterators;
+import java.util.Objects;
+import java.util.HashSet;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Migrated;
@@ -58,6 +62,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Rollback {
     private static final Logger log = LoggerFactory.getLogger(Rollback.class);
+    private static final int TARGETS_SEARCHED = 20;
+    private static final int TRANSACTIONS_SEARCHED = 50;
 
     private final Transaction transaction;
     private final Targets targets;
@@ -99,6 +105,42 @@ final class Rollback {
                             + " changed only what services own; change their instances instead")
                     .asException();
         }
+    }
+
+    /** Refuses a second undo. The advice to undo what came later would bring the change back. */
+    void requireNotUndone(ConfigStore store) {
+        List<Optional<Transaction>> undos = conflicts.stream()
+                .map(Place::target)
+                .distinct()
+                .limit(TARGETS_SEARCHED)
+                .map(target -> undoAt(target, store))
+                .toList();
+        if (!undos.isEmpty() && undos.stream().allMatch(Optional::isPresent)) {
+            throw new Failure.FailedPrecondition("transaction " + transaction.index() + " was undone already, by transaction "
+                            + undos.getFirst().orElseThrow().index())
+                    .asException();
+        }
+    }
+
+    /** The recent transaction that has undone this one at a target, unless that is undone too. */
+    private Optional<Transaction> undoAt(TargetId target, ConfigStore store) {
+        TargetChange own = transaction.targets().get(target);
+        Set<Revision> undone = new HashSet<>();
+        var later = Iterators.limit(ReverseHistory.of(store, target, Long.MAX_VALUE), TRANSACTIONS_SEARCHED);
+        while (own != null && later.hasNext()) {
+            Transaction next = later.next();
+            TargetChange change = Objects.requireNonNull(next.targets().get(target));
+            if (next.index() <= transaction.index()) {
+                break;
+            }
+            if (!undone.contains(change.revision())) {
+                if (change.lineage().undone().equals(own.revision())) {
+                    return Optional.of(next);
+                }
+                undone.add(change.lineage().undone());
+            }
+        }
+        return Optional.empty();
     }
 
     /** A target that the undo removes takes its configuration with it. What later transactions have put there becomes a conflict. */

@@ -124,6 +124,21 @@ class HistoryTest {
     }
 
     @Test
+    void secondUndoNamesTheFirstUntilThatIsUndone() {
+        RollbackService rollbacks = server.service().rollbacks();
+        server.commit(update(OTHER, "/item[name=pen]/price", "10")); // 9
+        rollbacks.rollBack(ADMIN, 9, "", false); // 10
+
+        assertThat(catchThrowableOfType(FailureException.class, () -> rollbacks.rollBack(ADMIN, 9, "", false)))
+                .hasMessage("transaction 9 was undone already, by transaction 10");
+
+        rollbacks.rollBack(ADMIN, 10, "", false);
+        server.commit(update(OTHER, "/item[name=pen]/price", "11"));
+        assertThat(catchThrowableOfType(FailureException.class, () -> rollbacks.rollBack(ADMIN, 9, "", false)))
+                .hasMessageEndingWith("undo what came later first");
+    }
+
+    @Test
     void changesOfOnePersonAndOfATimeAreFound() {
         Instant from = history.require(ADMIN, 5).transaction().time();
         Instant to = history.require(ADMIN, 7).transaction().time();

@@ -117,7 +117,7 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
             case FAULTS ->
                 broken.source().isEmpty() ? broken.title() + " is still raised" : "A compliance rule is still violated";
             case ENTRIES, ROAMING, PREFIXES, ALARM_LIST ->
-                broken.path() + " was " + broken.before() + ", and is " + broken.afterUndo();
+                Verification.name(broken) + " was " + broken.before() + ", and is " + broken.afterUndo();
         };
         return new Finding(
                         NOT_RECOVERED.at(

@@ -166,12 +166,7 @@ public record Verification(
 
     /** What has happened to one thing, for all who may read it: "eth1 of core-0 went down. The change was undone, and it is up again." */
     public String story(Difference lost) {
-        String keys = String.join(" ", Path.parse(lost.path()).elements().stream()
-                .filter(element -> !element.keys().isEmpty())
-                .reduce((_, inner) -> inner)
-                .map(entry -> entry.keys().values())
-                .orElse(List.of()));
-        String thing = keys.isEmpty() ? lost.target() : keys + " of " + lost.target();
+        String thing = name(lost);
         String state = lost.after().split(":", 2)[0];
         String event = switch (lost.kind()) {
             case LOGIN -> (lost.check().equals(HealthGate.WRITE) ? "The right to write" : "The login") + " at " + thing + " was lost";
@@ -188,6 +183,15 @@ public record Verification(
         String rest = lost.isStillBroken() ? ", but that has not mended it." : ", and " + recovery + ".";
         String undo = outcome == Outcome.FAILED || lost.afterUndo() == null ? "" : " The change was undone" + rest;
         return event + "." + (unconfirmedUndo.isEmpty() ? undo : " Not each target has confirmed the undo.");
+    }
+
+    /** Names the entry of a difference by its innermost keys, as in "eth1 of core-0". */
+    public static String name(Difference one) {
+        return Path.parse(one.path()).elements().stream()
+                .filter(element -> !element.keys().isEmpty())
+                .reduce((_, inner) -> inner)
+                .map(entry -> String.join(" ", entry.keys().values()) + " of " + one.target())
+                .orElse(one.target());
     }
 
     /** The result of the comparison after a transaction. */
