@@ -74,6 +74,7 @@ it('shows the report of a restore, also on a phone', async () => {
         sync: 'held',
         drift: { known: true, edits: [{ path, before: 5, after: 4 }], revoked: ['/site[site-id=quay]/sim-card[sim-id=crane]'] },
       },
+      ...['edge-1', 'edge-2', 'edge-3'].map(target => ({ target, sync: 'unreachable', message: 'the device does not answer' })),
     ],
   };
   await page.route('**/api/v1/restore-report', route => route.fulfill({ json }));
@@ -81,6 +82,8 @@ it('shows the report of a restore, also on a phone', async () => {
   await page.reload();
 
   await page.getByText('A correction would give access again').waitFor();
+  await page.getByRole('heading', { name: 'Waiting for a connection: 3 targets' }).waitFor();
+  assert.equal(await page.getByText('the device does not answer').count(), 1);
   assert.deepEqual(await findings(page, width => portal.picture(page, `the report of a restore ${width}`)), []);
   await page.getByRole('button', { name: 'Resume' }).click();
   await page.getByText('Nothing.').waitFor();

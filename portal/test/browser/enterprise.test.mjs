@@ -97,6 +97,8 @@ it("gives an enterprise's administrator a menu of their things", async () => {
   for (const name of ['Applications', 'Slices']) await menu(page).getByRole('link', { name }).waitFor();
   const links = (await menu(page).locator('li a:visible').allInnerTexts()).filter(name => !name.startsWith('Changes'));
   assert.deepEqual(links, ['Overview', 'Devices', 'Device groups', 'Slices', 'Applications', 'Sites', 'History']);
+  await page.getByRole('link', { name: 'Connect a device' }).waitFor();
+  assert.equal(await page.getByText('To mend on this server').count(), 0);
   await look(portal, page, 'enterprise overview');
 
   await page.goto(`${portal.url}/portal/targets/acme?path=${SITE}`);
@@ -166,6 +168,7 @@ it('adds a phone in eight clicks', async () => {
   await put(`${SITE}/sim-card[sim-id=spare]`, { imsi: '208930100000004', keys: KEYS });
   const { page, clicks } = await as('manager');
   await menu(page).getByRole('link', { name: 'Devices' }).click();
+  await page.getByRole('heading', { name: 'Devices', level: 1 }).waitFor();
   await page.getByRole('link', { name: 'Connect a device' }).click();
   await page.getByLabel('Name of the device').click();
   await page.keyboard.insertText('new-phone');
@@ -184,6 +187,30 @@ it('adds a phone in eight clicks', async () => {
 
   assert.match(await (await fetch(`${core.at}/v1/device-group/staff`)).text(), /208930100000004/);
   assert.equal(clicks(), 8);
+});
+
+it('adds a phone with a new card in eight clicks from the first page', async () => {
+  await put(`${SITE}/device-group[device-group-id=guests]`, { 'traffic-class': 'plain', mbr: { uplink: '1000000', downlink: '1000000' } });
+  const { page, clicks } = await as('manager');
+  await page.getByRole('link', { name: 'Connect a device' }).click();
+  await page.getByRole('combobox', { name: 'Device group' }).click();
+  await page.getByRole('option', { name: 'staff' }).click();
+  for (const [label, text] of Object.entries({ IMSI: '208930100000005', 'Key \\(K\\)': KEYS.k, OPc: KEYS.opc })) {
+    await page.getByLabel(new RegExp(`^\\s*${label}`)).click();
+    await page.keyboard.insertText(text);
+  }
+  await look(portal, page, 'enterprise new card');
+  await press(page, 'Review');
+  await page.getByText(/all rules hold|valid, with warnings/).waitFor();
+  await press(page, /^Commit to /);
+  await page
+    .getByText(/^applied/)
+    .first()
+    .waitFor();
+
+  assert.equal(clicks(), 8);
+  const attached = await atCore(`attach?imsi=208930100000005&k=${KEYS.k}&opc=${KEYS.opc}`, 'POST');
+  assert.ok((await attached.json()).address);
 });
 
 it('shows a reader whether a device is on the network, and no button', async () => {
@@ -208,4 +235,24 @@ it('lets an end user see their own device and report it lost, and nothing else',
   const { page: history } = await as('manager', 'history');
   const entry = history.getByRole('listitem').filter({ hasText: 'has reported it lost' });
   assert.match(await entry.first().innerText(), /employee/);
+});
+
+it('says that a phone was reported lost, and asks before it is resumed', async () => {
+  const status = () => portal.request('GET', `/api/v1/targets/acme/data?path=${SITE}/sim-card[sim-id=card-phone]/status`);
+  const { page: list } = await as('manager', `targets/acme?path=${SITE}/device`);
+  await list.getByLabel('Select phone', { exact: true }).check();
+  await press(list, 'Resume');
+  await list.getByRole('alert').getByText('employee reported it lost').waitFor();
+  await look(portal, list, 'enterprise ticked lost device');
+  await press(list, 'Cancel');
+
+  const { page } = await as('manager', `targets/acme?path=${SITE}/device[device-id=phone]`);
+  await says(service(page), 'reported lost');
+  await press(service(page), 'Resume');
+  await service(page).getByText('whoever has it can use the network').waitFor();
+  await look(portal, page, 'enterprise lost device');
+  assert.equal(await status(), 'suspended');
+  await press(service(page), 'Resume anyway');
+  await service(page).getByRole('button', { name: 'Suspend' }).waitFor();
+  await service(page).getByText('reported lost').waitFor({ state: 'detached' });
 });

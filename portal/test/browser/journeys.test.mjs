@@ -104,7 +104,7 @@ it('runs a chart on a cluster in 20 clicks', async test => {
   const [manager, registry] = JSON.parse(clusters.at).hosts;
   const page = await journey.signIn();
   test.after(() => portal.request('DELETE', '/api/v1/targets/edge'));
-  await step(page, 'Name your enterprise');
+  await step(page, 'Set up a 5G network');
   await portal.picture(page, 'journey welcome');
   await follow(page, 'Run a chart on a cluster');
   await begin(page, 'Name of the cluster set', 'edge');

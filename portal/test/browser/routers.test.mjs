@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { after, afterEach, before, it } from 'node:test';
 import { look } from './accessibility.mjs';
 import { Backend } from './backend.mjs';
-import { home, Portal } from './server.mjs';
+import { discard, home, Portal } from './server.mjs';
 
 const ROUTERS = ['north-1', 'north-2'];
 const PORT = '/interfaces/interface[name=1/1]';
@@ -55,6 +55,27 @@ it('imports the selected routers after a preview', async () => {
   await page.getByText('2 imported').waitFor();
 });
 
+it('finds a router by its address and port, and says on its page that a ping got no reply', async () => {
+  const page = await portal.signedIn('');
+  const icons = page.getByRole('navigation', { name: 'Main' }).locator('li tt-icon path');
+  await menu(page, 'History').waitFor();
+  const shapes = await icons.evaluateAll(all => all.map(path => path.getAttribute('d')));
+  assert.equal(new Set(shapes).size, await page.getByRole('navigation', { name: 'Main' }).locator('li').count());
+  await page.getByRole('heading', { name: 'Model router', exact: true }).waitFor();
+  await look(portal, page, 'routers start');
+
+  await page.getByRole('combobox', { name: 'Search' }).fill(`127.0.0.1:${device.at}`);
+  await page.getByRole('group', { name: 'north-1' }).getByRole('option').click();
+  await page.route('**/actions?path=*ping', route => route.fulfill({ json: { sent: 3, received: 0 } }));
+  await button(page, 'Reboot').waitFor();
+  await look(portal, page, 'routers actions');
+  await button(page, 'Ping').click();
+  await page.getByLabel('Destination').fill('192.0.2.1');
+  await button(page.getByRole('dialog'), 'Ping').click();
+  await page.getByText('No reply came.').waitFor();
+  await look(portal, page, 'routers ping');
+});
+
 it('rolls out an MTU in 10 clicks, and shows the change', async () => {
   const page = await portal.signedIn('');
   let clicks = 0;
@@ -78,7 +99,7 @@ it('rolls out an MTU in 10 clicks, and shows the change', async () => {
   await button(page, 'Roll out to 2 targets in 2 waves').click();
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();
-  await page.getByRole('link', { name: /Wave 1 of 2: MTU 1400 → 9000 on interface 1\/1 of 2 targets/ }).waitFor();
+  await page.getByRole('link', { name: /Wave 1 of 2: MTU 1400 → 9000 on interface 1\/1 of 2 targets$/ }).waitFor();
   await page.getByRole('row', { name: /New logins 2 2/ }).waitFor();
   await look(portal, page, 'routers rollout');
 
@@ -209,7 +230,13 @@ it('pins the certificate of a gNMI router, builds its model, and repeats a faile
   assert.deepEqual([model, connection.credentials, connection.encoding, connection['observe-only']], ['west', 'west', 'json-ietf', true]);
   await page.getByRole('link', { name: 'Open west' }).click();
   await page.getByRole('region', { name: 'Device' }).getByText('json-ietf').waitFor();
+  await button(page, 'Manage').waitFor();
+  await button(page, 'Ping').waitFor();
+  assert.equal(await page.getByRole('link', { name: 'Edit', exact: true }).or(button(page, 'Reboot')).count(), 0);
   await look(portal, page, 'routers profile');
+  await button(page, 'Manage').click();
+  await page.getByRole('row', { name: 'Observe only' }).waitFor();
+  await discard(page);
 
   await secured.configure('east', '/system', { hostname: 'far-east' });
   await page.goto(`${portal.url}/portal/add-routers`);

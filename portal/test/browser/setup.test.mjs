@@ -47,8 +47,12 @@ it(`leads from an empty server to a phone that attaches in ${CLICKS_MAX} clicks`
   const page = await portal.show('', context);
   await signIn(page, 'admin', portal.password);
 
-  await step(page, 'Name your enterprise');
+  await step(page, 'Connect routers and switches');
+  await step(page, 'Set up a 5G network');
+  await page.getByRole('list', { name: 'To mend on this server' }).getByText('Set backup-folder').waitFor();
   await look(portal, page, 'the first page');
+  await page.getByRole('link', { name: 'Begin the setup' }).click();
+  await step(page, 'Name your enterprise');
   await answer(page, { 'Name of the enterprise': 'acme' });
   await press(page, 'Next');
 

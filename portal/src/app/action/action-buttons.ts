@@ -1,4 +1,4 @@
-import { Component, inject, Injector, input, output, resource } from '@angular/core';
+import { Component, computed, inject, Injector, input, output, resource } from '@angular/core';
 import { Actions, NodeAction } from '../api/actions';
 import { Problem } from '../api/problem';
 import { Rights } from '../api/rights';
@@ -39,6 +39,8 @@ export class ActionButtons {
   readonly path = input.required<Path>();
   /** Without the node's schema, only the node itself is asked for actions. */
   readonly schema = input<Schema>();
+  /** The names of actions that get no button. */
+  readonly omitted = input<string[]>([]);
   /** An action was carried out. */
   readonly called = output();
 
@@ -60,7 +62,8 @@ export class ActionButtons {
       return (await Promise.all(keys.map(ofPlace))).flat();
     },
   });
-  protected readonly shown = latest(this.actions, () => this.target() + formatPath(this.path()));
+  private readonly known = latest(this.actions, () => this.target() + formatPath(this.path()));
+  protected readonly shown = computed(() => this.known()?.filter(({ action }) => !this.omitted().includes(withoutModule(action.name))));
 
   protected open(action: NodeAction): Promise<boolean> {
     return this.attempt.run(async () => (await openAction(this.injector, action)) && this.called.emit());

@@ -9,6 +9,7 @@ import { objectOf } from '../form/draft';
 import { NodeDocument } from '../form/node-document';
 import { NodeForm } from '../form/node-form';
 import { IS_STORED, OWN_FIELD_PREFIX } from '../form/surroundings';
+import { resultOf } from '../model/actions';
 import { layout } from '../model/fields';
 import { label, withoutModule } from '../model/names';
 import { parsePath } from '../model/path';
@@ -40,7 +41,8 @@ export async function showDialog(injector: Injector, data: Call): Promise<boolea
   template: `
     <h2>{{ title }}</h2>
     @if (output(); as value) {
-      <p role="status">Done.</p>
+      @let result = resultOf(action, value);
+      <p role="status" [class.wrong]="result.isBad">{{ result.text }}</p>
       <tt-action-output [schema]="action.output" [value]="value" />
       <div class="row form-actions"><button #close type="button" class="button main" (click)="dialog.close(true)">Close</button></div>
     } @else {
@@ -84,6 +86,7 @@ export class ActionDialog {
   protected readonly hasLists = this.document.layout.lists.length > 0;
   protected readonly asksFirst = [this.action.input, this.action.output].every(schema => schema.properties?.['confirmation']);
   protected readonly confirmation = signal<unknown>(undefined);
+  protected readonly resultOf = resultOf;
   protected readonly attempt = new Attempt();
   protected readonly output = signal<Record<string, unknown> | undefined>(undefined);
 

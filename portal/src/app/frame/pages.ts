@@ -75,11 +75,11 @@ export class Pages {
   readonly groups = computed<{ name: string; pages: Listed[] }[]>(() =>
     [
       this.group('Operate', [
-        { name: 'Start', link: '/', words: this.session.has('alarms') ? 'home alarms status' : 'home status', rank: 10 },
-        { name: 'Targets', link: '/targets', rank: 20 },
-        { name: 'Ask', link: '/ask', words: 'question query report', rank: 25 },
-        { name: 'Workflows', link: '/workflows', rank: 40, lists: '/api/v1/workflow-instances?limit=1' },
-        { name: 'History', link: '/history', words: 'transactions undo rollback' },
+        { name: 'Start', icon: 'home', link: '/', words: this.session.has('alarms') ? 'home alarms status' : 'home status', rank: 10 },
+        { name: 'Targets', icon: 'target', link: '/targets', rank: 20 },
+        { name: 'Ask', icon: 'question', link: '/ask', words: 'question query report', rank: 25 },
+        { name: 'Workflows', icon: 'play', link: '/workflows', rank: 40, lists: '/api/v1/workflow-instances?limit=1' },
+        { name: 'History', icon: 'clock', link: '/history', words: 'transactions undo rollback' },
         { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
         { name: 'Your sessions', link: '/sessions', isUnlisted: true },
         { name: 'Change password', link: '/password', isUnlisted: true },
@@ -87,17 +87,17 @@ export class Pages {
       ]),
       this.session.mayAudit() &&
         this.group('Who may do what', [
-          { name: 'People', link: '/people', words: 'users service accounts tokens' },
-          { name: 'Roles', link: '/roles', words: 'rights permissions' },
-          { name: 'Audit', link: '/audit', words: 'log' },
+          { name: 'People', icon: 'person', link: '/people', words: 'users service accounts tokens' },
+          { name: 'Roles', icon: 'lock', link: '/roles', words: 'rights permissions' },
+          { name: 'Audit', icon: 'eye', link: '/audit', words: 'log' },
         ]),
       this.session.isAdministrator() &&
         this.group('This server', [
-          { name: 'Models', link: '/models', words: 'yang', rank: 10 },
-          { name: 'Credentials', link: '/credentials', words: 'secrets logins keys', rank: 20 },
-          { name: 'Plugin hosts', link: '/plugins' },
-          { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
-          { name: 'Backup and settings', link: '/server', words: 'version' },
+          { name: 'Models', icon: 'tree', link: '/models', words: 'yang', rank: 10 },
+          { name: 'Credentials', icon: 'key', link: '/credentials', words: 'secrets logins keys', rank: 20 },
+          { name: 'Plugin hosts', icon: 'plug', link: '/plugins' },
+          { name: 'Nodes', icon: 'nodes', link: '/nodes', words: 'cluster leader' },
+          { name: 'Backup and settings', icon: 'sliders', link: '/server', words: 'version' },
           { name: 'Restore report', link: '/restore-report', words: 'recovery', isUnlisted: true },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
           { name: 'Add routers', link: '/add-routers', words: 'switch netconf file csv xlsx inventory', isUnlisted: true },

@@ -4,6 +4,7 @@ import { Params, Router } from '@angular/router';
 import { Search } from '../api/search';
 import { Transactions } from '../api/transactions';
 import { Basket } from '../api/basket';
+import { asTitle } from '../model/comments';
 import { grouped } from '../model/hits';
 import { pageOf } from '../ui/place-link';
 import { Icon } from '../ui/icon';
@@ -40,7 +41,7 @@ const OTHERS_MAX = 4;
         @if (changes().length) {
           <mat-optgroup label="History">
             @for (change of changes(); track change.transaction) {
-              <mat-option [value]="{ link: ['/history', change.transaction] }">{{ change.comment }} <span class="soft small">Changed by {{ change.principal }}</span></mat-option>
+              <mat-option [value]="{ link: ['/history', change.transaction] }">{{ asTitle(change.comment) }} <span class="soft small">Changed by {{ change.principal }}</span></mat-option>
             }
           </mat-optgroup>
         }
@@ -95,6 +96,7 @@ export class SearchBox {
     },
     defaultValue: [],
   });
+  protected readonly asTitle = asTitle;
   protected readonly pageOf = pageOf;
 
   protected key(event: KeyboardEvent): void {

@@ -3,12 +3,14 @@ import { Basket } from '../api/basket';
 import { Models } from '../api/models';
 import { ModelId, Schemas } from '../api/schemas';
 import { SYSTEM, TARGETS } from '../api/targets';
-import { inSentence } from '../model/names';
+import { inSentence, label } from '../model/names';
 import { parsePath, schemaPath } from '../model/path';
 
 /** A model whose hints lead from nothing to a target that works. */
 export interface Setup extends ModelId {
   purpose: string;
+  /** What its steps make. */
+  steps: string[];
 }
 
 @Injectable({ providedIn: 'root' })
@@ -25,7 +27,9 @@ export class Setups {
       .map(async ({ name: model, version }): Promise<Setup[]> => {
         const root = await this.schemas.get({ model, version }, '/').catch(() => undefined); // it may still be loading
         const { setup, purpose = `Set up your ${inSentence(root?.title ?? model)}` } = root?.['x-hint'] ?? {};
-        return setup ? [{ model, version, purpose }] : [];
+        if (!setup) return [];
+        const steps = [root?.title ?? 'Target', ...setup.map(path => label(parsePath(path).at(-1)!.name))].map(inSentence);
+        return [{ model, version, purpose, steps }];
       });
     const newest = new Map((await Promise.all(found)).flat().map(setup => [setup.model, setup]));
     return [...newest.values()].sort((a, b) => a.model.localeCompare(b.model));

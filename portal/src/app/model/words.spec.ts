@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
+import { resultOf } from './actions';
+import { asTitle, runOf } from './comments';
 import { label, plural } from './names';
 import { urlPieces } from './urls';
 import { readable } from './values';
@@ -17,3 +19,14 @@ it('breaks a URL only between its words', () =>
   ));
 
 it('keeps an IP address whole', () => assert.equal(urlPieces('http://10.0.0.1:5000/config')[1].text, '10.0.0.1:5000'));
+
+it('leaves the run of a workflow out of a title, and nothing that a person wrote', () => {
+  const comment = 'Wave 1 of 2: MTU (jumbo) (rollout 0123456789abcdef0123 for admin)';
+  assert.deepEqual([asTitle(comment), asTitle('MTU (asked for by Ann)')], ['Wave 1 of 2: MTU (jumbo)', 'MTU (asked for by Ann)']);
+  assert.deepEqual(runOf(comment), { workflow: 'rollout', id: '0123456789abcdef0123', by: 'admin' });
+});
+
+it('calls a ping good only if every request got a reply', () => {
+  const isBad = (received?: number) => !!resultOf({ target: 'system', name: 'ping' }, { sent: 3, received }).isBad;
+  assert.deepEqual([undefined, 0, 2, 3].map(isBad), [true, true, true, false]);
+});

@@ -1,8 +1,14 @@
 // Rights as signals for pages. The last answer stays while they are read again, so that no open form is rebuilt.
-import { inject, resource, Signal } from '@angular/core';
+import { inject, Injectable, resource, signal, Signal } from '@angular/core';
 import { Access, Action, Rights } from '../api/rights';
 import { formatPath, Path } from '../model/path';
 import { latest } from './latest';
+
+/** A page about one target provides this, and names the target if it is only observed. Nothing on that page then offers an edit of it. */
+@Injectable()
+export class Observed {
+  readonly target = signal<string | undefined>(undefined);
+}
 
 /** How much of what a page shows may be changed; nothing until that is known. */
 export function writeAccess(target: Signal<string>, path: Signal<Path>): () => Access {
@@ -11,7 +17,13 @@ export function writeAccess(target: Signal<string>, path: Signal<Path>): () => A
 
 /** How much of it may be edited in a draft, which is then committed or proposed. */
 export function editAccess(target: Signal<string>, path: Signal<Path>): () => Access {
-  return accessFor('propose', target, path);
+  const [access, observed] = [accessFor('propose', target, path), inject(Observed, { optional: true })];
+  return () => (observed?.target() === target() ? 'none' : access());
+}
+
+/** How many of the actions at a place may be called. */
+export function callAccess(target: Signal<string>, path: Signal<Path>): () => Access {
+  return accessFor('call', target, path);
 }
 
 function accessFor(action: Action, target: Signal<string>, path: Signal<Path>): () => Access {

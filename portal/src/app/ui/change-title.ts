@@ -1,6 +1,7 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { Edit } from '../api/change-sets';
 import { editsOf, Transaction, Transactions } from '../api/transactions';
+import { asTitle } from '../model/comments';
 import { named, nameOf } from '../model/objects';
 import { isEntry, parsePath } from '../model/path';
 
@@ -22,7 +23,7 @@ export class ChangeTitle {
   protected readonly text = computed(() => {
     const { comment, targets } = this.whole.hasValue() ? this.whole.value() : this.transaction();
     const parts = [...Map.groupBy(editsOf(targets), verb)].map(([done, edits]) => `${listed(edits.map(objectOf))} ${done}`);
-    return comment || parts.join(', ') || `${listed(targets.map(({ target }) => nameOf(target)))} changed`;
+    return asTitle(comment) || parts.join(', ') || `${listed(targets.map(({ target }) => nameOf(target)))} changed`;
   });
 }
 

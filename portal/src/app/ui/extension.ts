@@ -3,7 +3,7 @@ import { Routes } from '@angular/router';
 import type { Approval } from '../api/approvals';
 import type { Http } from '../api/http';
 import { SYSTEM } from '../api/targets';
-import type { HintIcon } from '../model/schema';
+import type { IconName } from './icon';
 import type { WaitingItem } from './waiting-item';
 
 /** What the folder of a model or of a feature adds to the portal. See docs/contributing/add-a-page.md. */
@@ -21,6 +21,8 @@ export interface Extension {
   importers?: Importer[];
   /** The lists of `model` that make up the menu of people who have no other targets, as paths without keys. */
   ownMenu?: string[];
+  /** The list of `model` whose guide the first page offers at each target. It is the list of a figure, in the entries of an outermost list. */
+  dailyGuide?: string;
   /** The targets that people reach through its own pages, so that they need no list of targets for them. */
   presents?: (http: Http) => Promise<string[]>;
   /** The first page of a person who may read no target, if it has one for them. */
@@ -49,6 +51,8 @@ export interface Page {
 
 export interface MenuEntry extends Page {
   group: 'Operate' | 'Who may do what' | 'This server';
+  /** Each entry that the menu can show has one of its own. */
+  icon?: IconName;
   /** This is the entry's position in the group, from 1 to 99. Entries without a rank come last. */
   rank?: number;
   /** The URL of what the page lists. A short menu has the page while that list has entries, and so does any menu if the page is unlisted. */
@@ -59,7 +63,7 @@ export interface MenuEntry extends Page {
 export interface View {
   name: string;
   /** The menu shows this icon, or a table if it is left out. */
-  icon?: HintIcon;
+  icon?: IconName;
   /** The view has this route below `/targets/NAME`. */
   route: string[];
 }

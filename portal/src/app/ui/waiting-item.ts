@@ -1,5 +1,6 @@
 import type { Approval } from '../api/approvals';
 import type { Instance } from '../api/workflows';
+import { asTitle } from '../model/comments';
 import { label } from '../model/names';
 import { nameOf } from '../model/objects';
 
@@ -18,7 +19,7 @@ export interface WaitingItem {
 export function ofRequest({ id, comment, status, author, targets, created }: Approval, link: string[]): WaitingItem {
   const [state, button] = status === 'approved' ? ['approved', 'Commit'] : ['needs approval', 'Decide'];
   const about = `For ${targets.map(nameOf).join(', ')}, by ${author}`;
-  return { key: `request ${id}`, title: comment || `Request ${id}`, state, about, time: created, button, link };
+  return { key: `request ${id}`, title: asTitle(comment) || `Request ${id}`, state, about, time: created, button, link };
 }
 
 export function ofQuestion({ id, workflow, key, waiting, by, started }: Instance): WaitingItem {

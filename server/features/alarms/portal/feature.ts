@@ -4,12 +4,13 @@ import { Extension, setting } from '@portal/ui/extension';
 export const FEATURE: Extension = {
   routes: [{ path: 'compliance', title: 'Compliance', loadComponent: () => import('./compliance').then(m => m.CompliancePage) }],
   menu: [
-    { group: 'Operate', rank: 26, name: 'Compliance', link: '/compliance', lists: '/api/v1/compliance-rules', words: 'violations' },
-    { group: 'This server', rank: 40, name: 'Alarm rules', ...setting('/system/alarms/rule'), words: 'thresholds' },
+    { group: 'Operate', rank: 26, name: 'Compliance', icon: 'shield', link: '/compliance', lists: '/api/v1/compliance-rules', words: 'violations' },
+    { group: 'This server', rank: 40, name: 'Alarm rules', icon: 'bell', ...setting('/system/alarms/rule'), words: 'thresholds' },
     {
       group: 'This server',
       rank: 50,
       name: 'Alarm routes',
+      icon: 'mail',
       ...setting('/system/alarms/route'),
       words: 'notifications mail webhook alertmanager slack teams pagerduty',
     },

@@ -5,6 +5,7 @@ import { Events, isAbout } from '@portal/api/events';
 import { Session } from '@portal/api/session';
 import { editsOf } from '@portal/api/transactions';
 import { Basket } from '@portal/api/basket';
+import { asTitle } from '@portal/model/comments';
 import { refusalsOf } from '@portal/model/review';
 import { AcceptEffects } from '@portal/ui/accept-effects';
 import { Ago } from '@portal/ui/ago';
@@ -54,6 +55,7 @@ export class ApprovalPage {
   protected readonly confirmWithin = signal<number | undefined>(undefined);
   protected readonly table = viewChild(EditsTable);
   protected readonly attempt = new Attempt();
+  protected readonly asTitle = asTitle;
   protected readonly comment = signal('');
   readonly id = input.required<string>();
 

@@ -2,6 +2,7 @@ import { Component, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Approvals } from '@portal/api/approvals';
 import { Events } from '@portal/api/events';
+import { asTitle } from '@portal/model/comments';
 import { Ago } from '@portal/ui/ago';
 import { Empty } from '@portal/ui/empty';
 import { latest } from '@portal/ui/latest';
@@ -41,7 +42,7 @@ import { RulesCard } from './rules-card';
               @for (one of requests; track one.id) {
                 <tr>
                   <td>
-                    <a [routerLink]="['/approvals', one.id]">{{ one.comment || 'Request ' + one.id }}</a>
+                    <a [routerLink]="['/approvals', one.id]">{{ asTitle(one.comment) || 'Request ' + one.id }}</a>
                   </td>
                   <td data-label="Status">
                     <tt-pill [tone]="words[one.status].tone">{{
@@ -67,6 +68,7 @@ import { RulesCard } from './rules-card';
   styles: '.card, tt-problem { margin-top: 16px; } td { overflow-wrap: anywhere; }',
 })
 export class ApprovalsPage {
+  protected readonly asTitle = asTitle;
   private readonly api = inject(Approvals);
   protected readonly words = STATUS;
   protected readonly all = resource({ loader: ({ abortSignal }) => this.api.list(abortSignal) });

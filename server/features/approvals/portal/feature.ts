@@ -11,6 +11,7 @@ export const FEATURE: Extension = {
       group: 'Operate',
       rank: 50,
       name: 'Approvals',
+      icon: 'tick',
       link: '/approvals',
       lists: '/api/v1/approvals',
       words: 'approve requests second person four eyes',

@@ -8,6 +8,7 @@ export const FEATURE: Extension = {
       group: 'Operate',
       rank: 22,
       name: 'Map',
+      icon: 'map',
       link: '/map',
       lists: '/api/v1/link-sites?limit=1',
       isUnlisted: true,

@@ -1,6 +1,7 @@
 import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { editsOf, Transactions } from '@portal/api/transactions';
+import { asTitle } from '@portal/model/comments';
 import { EditsTable } from '@portal/ui/edits-table';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { Rollout } from './rollouts-api';
@@ -54,7 +55,7 @@ export class RolloutChange {
     params: () => this.index(),
     loader: async ({ params, abortSignal }) => {
       const { comment, targets } = await this.transactions.get(params, abortSignal);
-      return { comment, edits: editsOf(targets) };
+      return { comment: asTitle(comment), edits: editsOf(targets) };
     },
   });
 }

@@ -1,6 +1,7 @@
 import { inject, Injectable } from '@angular/core';
 import { Configurations } from '@portal/api/configurations';
 import { Http } from '@portal/api/http';
+import { Past } from '@portal/api/past';
 import { Problem } from '@portal/api/problem';
 import { Rights } from '@portal/api/rights';
 import { Schemas } from '@portal/api/schemas';
@@ -15,6 +16,16 @@ export interface SitePhone extends Phone {
   cardPath?: Path;
   isEnabled: boolean;
 }
+
+/** Who has reported a device lost, and when. */
+export interface Report {
+  name: string;
+  principal: string;
+  time: string;
+}
+
+/** The server's comment on the suspension that an owner asks for. */
+const REPORTED_LOST = /^The owner of the device .* has reported it lost$/;
 
 export type Step = 'Suspend' | 'Resume';
 
@@ -36,6 +47,7 @@ export function stepOf(phone: Phone): Step | undefined {
 export class Phones {
   private readonly http = inject(Http);
   private readonly configurations = inject(Configurations);
+  private readonly past = inject(Past);
   private readonly schemas = inject(Schemas);
   private readonly rights = inject(Rights);
 
@@ -55,6 +67,17 @@ export class Phones {
     const card = await this.configurations.get<Card>(target, cardPath, { content: 'all' }, signal);
     const connected = device.state?.connected ? device.state.connected !== 'No' : undefined;
     return { name, card: statusOf(card), session: card.session, connected, cardPath, isEnabled: card.enable ?? true };
+  }
+
+  /** Of those devices whose card was suspended by a report of their owner, as the history tells. */
+  async reports(target: string, phones: Pick<SitePhone, 'name' | 'card' | 'cardPath'>[], signal?: AbortSignal): Promise<Report[]> {
+    const found = phones
+      .filter(({ card }) => card === 'suspended')
+      .map(async ({ name, cardPath }) => {
+        const { transactions } = await this.past.blame(target, child(cardPath!, 'status'), signal);
+        return transactions.filter(({ comment }) => REPORTED_LOST.test(comment)).map(({ principal, time }) => ({ name, principal, time }));
+      });
+    return (await Promise.all(found)).flat();
   }
 
   /** Takes the step for those devices to which it applies. Answers the id of the request if it needs an approval. */

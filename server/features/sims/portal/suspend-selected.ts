@@ -1,4 +1,4 @@
-import { Component, inject, input, linkedSignal, resource, signal } from '@angular/core';
+import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Problem } from '@portal/api/problem';
 import { formatPath, Path } from '@portal/model/path';
@@ -7,7 +7,8 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { Phones, SitePhone, Step } from './phones';
+import { Phones, Report, SitePhone, Step } from './phones';
+import { ResumeQuestion } from './resume-question';
 import { standingOf } from './standing';
 
 /** Each device takes two requests. */
@@ -16,7 +17,7 @@ const DEVICES_MAX = 100;
 /** Suspends or resumes the ticked devices in one transaction, and shows for each whether it is on the network. */
 @Component({
   selector: 'tt-suspend-selected',
-  imports: [Pill, ProblemNote, RouterLink],
+  imports: [Pill, ProblemNote, ResumeQuestion, RouterLink],
   template: `
     @if (access.value() === 'change') {
       <div class="row">
@@ -24,6 +25,9 @@ const DEVICES_MAX = 100;
         <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="take('Resume')">Resume</button>
         <span class="soft">These two take effect at once.</span>
       </div>
+      @if (asked().length) {
+        <tt-resume-question [reports]="asked()" (answered)="answer($event)" />
+      }
       @if (attempt.failure() ?? phones.error(); as error) {
         <tt-problem [error]="error" />
       }
@@ -55,9 +59,11 @@ export class SuspendSelected {
     params: () => this.target(),
     loader: ({ params }) => this.api.access(params, this.entries()[0]).catch(() => undefined),
   });
+  private readonly ticked = computed(() => this.entries().map(formatPath).join());
+  protected readonly asked = linkedSignal<string, Report[]>({ source: this.ticked, computation: () => [] });
   /** The devices of the last step, until others are ticked. */
   private readonly changed = linkedSignal<string, Path[] | undefined>({
-    source: () => this.entries().map(formatPath).join(),
+    source: this.ticked,
     computation: (ticked, previous) => (ticked === previous?.source ? previous.value : undefined),
   });
   protected readonly phones = resource({ params: this.changed, loader: ({ params, abortSignal }) => this.read(params, abortSignal) });
@@ -67,14 +73,23 @@ export class SuspendSelected {
     refresh(() => this.phones.reload(), 3000);
   }
 
-  protected async take(step: Step): Promise<void> {
+  protected async take(step: Step, isSure = false): Promise<void> {
     const entries = this.entries();
     await this.attempt.run(async () => {
       if (entries.length > DEVICES_MAX)
         throw Problem.local(`Tick at most ${DEVICES_MAX} devices. For more, edit the status of their SIM cards.`);
-      this.approval.set(await this.api.take(step, this.target(), await this.read(entries)));
+      const phones = await this.read(entries);
+      const reports = step === 'Resume' && !isSure ? await this.api.reports(this.target(), phones) : [];
+      this.asked.set(reports);
+      if (reports.length) return;
+      this.approval.set(await this.api.take(step, this.target(), phones));
       this.changed.set([...entries]);
     });
+  }
+
+  protected async answer(isSure: boolean): Promise<void> {
+    this.asked.set([]);
+    if (isSure) await this.take('Resume', true);
   }
 
   private read(entries: Path[], signal?: AbortSignal): Promise<SitePhone[]> {

@@ -1,9 +1,9 @@
 import { View } from '../../ui/extension';
 
 export const SITE_VIEWS: View[] = [
-  { name: 'Machines', icon: 'server', route: ['site', 'machines'] },
-  { name: 'Rack view', icon: 'cabinet', route: ['site', 'racks'] },
+  { name: 'Machines', icon: 'screen', route: ['site', 'machines'] },
+  { name: 'Rack view', icon: 'menu', route: ['site', 'racks'] },
   { name: 'Cable list', route: ['site', 'cables'] },
-  { name: 'Address plan', icon: 'address', route: ['site', 'addresses'] },
-  { name: 'Bill of materials', route: ['site', 'materials'] },
+  { name: 'Address plan', icon: 'tiles', route: ['site', 'addresses'] },
+  { name: 'Bill of materials', icon: 'list', route: ['site', 'materials'] },
 ];

@@ -1,7 +1,7 @@
 import { JsonPipe } from '@angular/common';
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { ActionButtons } from '../../action/action-buttons';
+import { DeviceActions } from '../../action/device-actions';
 import { Edit, Operation } from '../../api/change-sets';
 import { Events, isAbout } from '../../api/events';
 import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
@@ -27,6 +27,7 @@ import { Sync } from '../../ui/sync';
 import { UrlText } from '../../ui/url-text';
 import { CorrectionCard } from './correction-card';
 import { Corrections } from './corrections';
+import { ManageButton } from '../../ui/manage-button';
 import { MessagePipe } from '../../ui/message-pipe';
 
 const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: string }> = {
@@ -58,7 +59,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [ActionButtons, Ago, CorrectionCard, Corrections, Crumbs, EditsTable, Empty, JsonPipe, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
+  imports: [Ago, CorrectionCard, Corrections, Crumbs, DeviceActions, EditsTable, Empty, JsonPipe, ManageButton, MessagePipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync, UrlText],
   templateUrl: './backend.html',
   styles: `
     .card, .remark, tt-problem { margin-top: 16px; }
@@ -96,7 +97,7 @@ export class BackendPage {
 
   private readonly write = writeAccess(this.target, signal([]));
   protected readonly mayWrite = computed(() => this.write() === 'all');
-  protected readonly place = computed(() => child(TARGETS.slice(0, -1), 'target', { name: this.target() }));
+  private readonly place = computed(() => child(TARGETS.slice(0, -1), 'target', { name: this.target() }));
   private readonly settings = writeAccess(signal(SYSTEM), this.place);
   protected readonly mayConnect = computed(() => this.settings() === 'all');
   protected readonly entry = computed(() => ({ path: formatPath(this.place()) }));
@@ -104,7 +105,6 @@ export class BackendPage {
   protected readonly isNew = computed(() => this.shown()?.revision === 0);
   protected readonly reason = computed(() => (this.shown()?.state?.sync === 'in-sync' ? '' : this.shown()?.state?.['last-error']));
   private readonly connection = computed(() => (this.shown()?.connection ?? {}) as { adapter?: string; address?: string; protocol?: string; port?: number; drift?: string; 'drift-interval'?: number; exclusive?: boolean; 'strict-path'?: string[] });
-  protected readonly isGnmiDevice = computed(() => !!this.connection().address && this.connection().protocol !== 'netconf');
   /** Then it has nothing but what it got from here. */
   protected readonly isExclusive = computed(() => this.connection().exclusive || this.connection().adapter || this.backends().length);
   /** An exclusive device with values that a correction would delete. An import keeps them. */
@@ -144,13 +144,6 @@ export class BackendPage {
       renewal(this.present, this.drift),
     );
     refresh(() => this.drift.reload(), DRIFT_PACE);
-  }
-
-  protected manage(): Promise<boolean> {
-    return this.attempt.run(async () => {
-      await this.basket.add([{ operation: 'delete', target: SYSTEM, path: `${this.entry().path}/connection/observe-only` }]);
-      await this.router.navigate(['/changes']);
-    });
   }
 
   protected look(chosen: string): Promise<boolean> {

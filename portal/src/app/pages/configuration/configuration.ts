@@ -4,6 +4,7 @@ import { SYSTEM, Targets } from '../../api/targets';
 import { PageTitle } from '../../frame/page-title';
 import { label } from '../../model/names';
 import { isEntry, parsePath, schemaPath } from '../../model/path';
+import { Observed } from '../../ui/access';
 import { ProblemNote } from '../../ui/problem-note';
 import { viewOfPage } from '../../ui/view';
 import { DeviceDrift } from './device-drift';
@@ -14,7 +15,7 @@ import { NodePage } from './node-page';
 @Component({
   selector: 'tt-configuration',
   imports: [ListPage, NodePage, ProblemNote],
-  providers: [DeviceDrift],
+  providers: [DeviceDrift, Observed],
   template: `
     @if (schema.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="schema.reload()" />
@@ -31,6 +32,7 @@ export class ConfigurationPage {
   private readonly targets = inject(Targets);
   private readonly schemas = inject(Schemas);
   private readonly title = inject(PageTitle);
+  private readonly observed = inject(Observed);
   readonly target = input.required<string>();
   readonly path = input<string>();
 
@@ -39,7 +41,9 @@ export class ConfigurationPage {
     params: () => ({ target: this.target(), place: this.place() }),
     loader: async ({ params: { target, place }, abortSignal }) => {
       this.title.set([...place.slice(-1).map(step => Object.values(step.keys).join(', ') || label(step.name)), target].join(', '));
-      return this.schemas.get(await this.targets.get(target, abortSignal), schemaPath(place));
+      const found = await this.targets.get(target, abortSignal);
+      this.observed.target.set(found.state?.['observe-only'] ? target : undefined);
+      return this.schemas.get(found, schemaPath(place));
     },
   });
   protected readonly isList = computed(() => this.schema.value()?.['x-yang-kind'] === 'list' && !isEntry(this.place()));

@@ -1,5 +1,6 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
+import { DeviceActions } from '../../action/device-actions';
 import { Events, isAbout } from '../../api/events';
 import { Targets } from '../../api/targets';
 import { Transactions } from '../../api/transactions';
@@ -15,13 +16,11 @@ import { DriftCard } from './drift-card';
 const LINES_MAX = 3;
 /** A drift check with the same result has no event. */
 const PACE = 5000;
-/** The end of a workflow's comment, which only the history needs. */
-const WORKFLOW_INSTANCE = / \(\S+ [0-9a-f]{20} for [^()]+\)$/;
 
 /** The address, labels, drift and last changes of a device. Other targets show nothing. */
 @Component({
   selector: 'tt-device-cards',
-  imports: [Ago, Cards, ChangeTitle, DriftCard, RouterLink],
+  imports: [Ago, Cards, ChangeTitle, DeviceActions, DriftCard, RouterLink],
   templateUrl: './device-cards.html',
   styles: `
     .catalogue {
@@ -60,10 +59,7 @@ export class DeviceCards {
   });
   protected readonly changes = resource({
     params: this.version,
-    loader: async ({ abortSignal }) => {
-      const { transactions } = await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal);
-      return transactions.map(one => ({ ...one, comment: one.comment?.replace(WORKFLOW_INSTANCE, '') }));
-    },
+    loader: async ({ abortSignal }) => (await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal)).transactions,
   });
 
   constructor() {

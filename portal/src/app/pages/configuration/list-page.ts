@@ -14,7 +14,7 @@ import { descend, entryOf, formatPath, Path, schemaPath } from '../../model/path
 import { isState, Schema } from '../../model/schema';
 import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
-import { editAccess } from '../../ui/access';
+import { editAccess, Observed } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { addImporting } from '../../ui/import-offer';
 import { Cards } from '../../ui/cards';
@@ -25,6 +25,7 @@ import { FilterBox } from '../../ui/filter-box';
 import { Icon } from '../../ui/icon';
 import { ImportLink } from '../../ui/import-link';
 import { latest } from '../../ui/latest';
+import { ManageButton } from '../../ui/manage-button';
 import { Pill } from '../../ui/pill';
 import { PlaceLink } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
@@ -59,6 +60,7 @@ type Entry = Record<string, unknown>;
     FilterBox,
     Icon,
     ImportLink,
+    ManageButton,
     MatMenuModule,
     OwnerMark,
     PastNote,
@@ -80,7 +82,8 @@ export class ListPage {
   private readonly router = inject(Router);
   private readonly route = inject(ActivatedRoute);
   private readonly location = inject(Location);
-  private readonly view = viewOfPage();
+  protected readonly view = viewOfPage();
+  protected readonly observed = inject(Observed);
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
   readonly schema = input.required<Schema>();

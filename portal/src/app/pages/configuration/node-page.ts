@@ -13,12 +13,13 @@ import { brief, entryTitle, listNames, titleOf } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
-import { editAccess } from '../../ui/access';
+import { editAccess, Observed } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { Cards } from '../../ui/cards';
 import { Crumbs } from '../../ui/crumbs';
 import { Icon } from '../../ui/icon';
 import { latest } from '../../ui/latest';
+import { ManageButton } from '../../ui/manage-button';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
@@ -45,7 +46,7 @@ import { PortsCard } from './ports-card';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, DeviceCards, DriftNote, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, PortsCard, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, DeviceCards, DriftNote, FlowSide, Grid, Icon, ManageButton, OwnerNote, PartCard, PastNote, Picture, Pill, PortsCard, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })
@@ -54,6 +55,7 @@ export class NodePage {
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   private readonly session = inject(Session);
+  private readonly observed = inject(Observed);
   protected readonly view = viewOfPage();
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
@@ -90,6 +92,7 @@ export class NodePage {
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly isEntry = computed(() => isEntry(this.path()));
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);
+  protected readonly isObserved = computed(() => this.observed.target() === this.target() && !this.view.revision());
   private readonly write = editAccess(this.target, this.path);
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);
   protected readonly hasSetup = computed(() => this.write() === 'all' && !!this.schema()['x-hint']?.setup);

@@ -18,9 +18,9 @@ import { SYSTEM } from '../../api/targets';
     <tt-guide-form
       [target]="target()"
       [list]="path()"
-      [action]="isSetting() ? 'Review' : 'Add to changes'"
+      [action]="endsInReview() ? 'Review' : 'Add to changes'"
       canCancel
-      (done)="isSetting() ? review() : leave($event)"
+      (done)="endsInReview() ? openReview() : leave($event)"
       (cancelled)="leave(place())"
     />
   `,
@@ -31,6 +31,8 @@ export class GuidePage {
   private readonly router = inject(Router);
   readonly target = input.required<string>();
   readonly path = input('');
+  /** Set by a link that stands for the whole job. */
+  readonly review = input<string>();
 
   protected readonly place = computed(() => parsePath(this.path()));
   private readonly schema = resource({
@@ -40,9 +42,9 @@ export class GuidePage {
   protected readonly guide = computed(() => (this.schema.hasValue() ? this.schema.value()['x-hint']?.guide : undefined));
 
   /** A setting of the server is complete by itself, so its guide leads on to the commit. */
-  protected readonly isSetting = computed(() => this.target() === SYSTEM);
+  protected readonly endsInReview = computed(() => this.target() === SYSTEM || !!this.review());
 
-  protected review(): void {
+  protected openReview(): void {
     void this.router.navigate(['/changes']);
   }
 

@@ -3,6 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Events } from '../../api/events';
 import { SYSTEM, TARGETS } from '../../api/targets';
 import { editsOf, Transactions } from '../../api/transactions';
+import { runOf } from '../../model/comments';
 import { parsePath } from '../../model/path';
 import { namesAdded } from '../../model/relative';
 import { mayUndo } from '../../ui/access';
@@ -23,7 +24,7 @@ import { MessagePipe } from '../../ui/message-pipe';
   selector: 'tt-transaction',
   imports: [Ago, Cards, ChangeTitle, EditsTable, Icon, MessagePipe, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
   templateUrl: './transaction.html',
-  styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; }',
+  styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; } p a { text-decoration: underline; }',
 })
 export class TransactionPage {
   private readonly api = inject(Transactions);
@@ -31,6 +32,7 @@ export class TransactionPage {
   /** Whether somebody came here to undo it. */
   readonly undo = input(false, { transform: booleanAttribute });
 
+  protected readonly runOf = runOf;
   protected readonly words = { applied: 'applied', refused: 'refused', superseded: 'superseded', pending: 'waiting', unreachable: 'no connection', 'not-verified': 'not verified', differs: 'differs' };
   protected readonly isUndoing = linkedSignal({ source: () => [this.index(), this.undo()], computation: () => this.undo() });
   protected readonly transaction = resource({

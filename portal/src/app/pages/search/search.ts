@@ -4,6 +4,7 @@ import { Search } from '../../api/search';
 import { Transactions } from '../../api/transactions';
 import { Basket } from '../../api/basket';
 import { Pages } from '../../frame/pages';
+import { asTitle } from '../../model/comments';
 import { grouped } from '../../model/hits';
 import { Ago } from '../../ui/ago';
 import { Empty } from '../../ui/empty';
@@ -58,7 +59,7 @@ const CHANGES_MAX = 20;
           <h2>History</h2>
           <ul>
             @for (change of history.transactions; track change.transaction) {
-              <li><a [routerLink]="['/history', change.transaction]">{{ change.comment }}</a><span class="soft small">{{ change.principal }}, <tt-ago [time]="change.time" /></span></li>
+              <li><a [routerLink]="['/history', change.transaction]">{{ asTitle(change.comment) }}</a><span class="soft small">{{ change.principal }}, <tt-ago [time]="change.time" /></span></li>
             }
             @if (history.next) { <li><a routerLink="/history" [queryParams]="{ comment: q() }">Look further back</a></li> }
           </ul>
@@ -74,6 +75,7 @@ export class SearchPage {
   private readonly transactions = inject(Transactions);
   private readonly offered = inject(Pages);
   readonly q = input('');
+  protected readonly asTitle = asTitle;
   private readonly settings = resource({ params: () => this.q() || undefined, loader: ({ params }) => this.offered.findSettings(params), defaultValue: [] });
   protected readonly pages = computed(() => [...this.offered.find(this.q() ?? ''), ...this.settings.value()]);
   protected readonly commented = resource({

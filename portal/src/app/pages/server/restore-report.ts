@@ -1,12 +1,16 @@
 import { Component, computed, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { RestoreReport, Restores } from '../../api/restores';
+import { label } from '../../model/names';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { MessagePipe } from '../../ui/message-pipe';
+import { syncWord } from '../../ui/sync';
+
+const DIFFERS = 'The differences from the restored configuration are below.';
 
 /** What the last restore has brought back, and what waits for a decision. */
 @Component({
@@ -59,20 +63,26 @@ import { MessagePipe } from '../../ui/message-pipe';
               <p class="soft">Nothing.</p>
             }
           </section>
-          @for (backend of backends(); track backend.target) {
+          @for (group of groups(); track group.sync) {
             <section class="card stack">
-              <h2>
-                <a [routerLink]="['/targets', backend.target, 'backend']">{{ backend.target }}</a> is {{ backend.sync }}
-              </h2>
-              @for (path of backend.drift?.revoked; track path) {
+              <h2>{{ group.heading }}</h2>
+              @for (same of group.byMessage; track same.message) {
+                <div>
+                  <p class="row names">
+                    @for (target of same.targets; track target) {
+                      <a [routerLink]="['/targets', target, 'backend']">{{ target }}</a>
+                    }
+                  </p>
+                  <p class="soft">{{ same.message | message }}</p>
+                </div>
+              }
+              @for (entry of group.revoked; track $index) {
                 <p>
-                  A correction would give access again: <code>{{ path }}</code>
+                  A correction would give access again at {{ entry.target }}: <code>{{ entry.path }}</code>
                 </p>
               }
-              @if (backend.edits.length) {
-                <tt-edits-table [edits]="backend.edits" [canUndo]="false" before="There now" absent="not set" after="Restored" />
-              } @else {
-                <p class="soft">{{ backend.message | message }}</p>
+              @if (group.edits.length) {
+                <tt-edits-table [edits]="group.edits" [canUndo]="false" before="There now" absent="not set" after="Restored" />
               }
             </section>
           } @empty {
@@ -97,16 +107,23 @@ import { MessagePipe } from '../../ui/message-pipe';
       }
     }
   `,
-  styles: 'li, code { overflow-wrap: anywhere; } h2 a { text-decoration: underline; }',
+  styles: 'li, code { overflow-wrap: anywhere; } .names { gap: 2px 12px; } .names a { text-decoration: underline; }',
 })
 export class RestoreReportPage {
   private readonly api = inject(Restores);
   protected readonly attempt = new Attempt();
   protected readonly report = resource({ loader: ({ abortSignal }) => this.api.report(abortSignal) });
-  protected readonly backends = computed(() =>
-    (this.report.value()?.backends ?? []).map(one => ({
-      ...one,
-      edits: (one.drift?.edits ?? []).map(edit => ({ ...edit, target: one.target })),
+  /** The targets of one state share a card, and those of which the same is said share a line. */
+  protected readonly groups = computed(() =>
+    [...Map.groupBy(this.report.value()?.backends ?? [], ({ sync }) => sync)].map(([sync, all]) => ({
+      sync,
+      heading: `${label(syncWord(sync).text)}: ${all.length === 1 ? '1 target' : `${all.length.toLocaleString('en')} targets`}`,
+      byMessage: [...Map.groupBy(all, ({ drift, message }) => (drift?.edits?.length ? DIFFERS : (message ?? '')))].map(([message, same]) => ({
+        message,
+        targets: same.map(({ target }) => target),
+      })),
+      revoked: all.flatMap(({ target, drift }) => (drift?.revoked ?? []).map(path => ({ target, path }))),
+      edits: all.flatMap(({ target, drift }) => (drift?.edits ?? []).map(edit => ({ ...edit, target }))),
     })),
   );
 

@@ -4,12 +4,13 @@ import { Kind } from '../../api/overview';
 import { Attention } from '../../frame/attention';
 import { sessionAlarms } from '../../model/alarms';
 import { tally } from '../../model/health';
-import { plural } from '../../model/names';
 import { isPortList } from '../../model/ports';
 import { Figures } from '../../network/figures';
 import { Shares } from '../../network/shares';
+import { EXTENSIONS } from '../../ui/extension';
 import { Pill } from '../../ui/pill';
 import { syncWord } from '../../ui/sync';
+import { GuideLinks } from './guide-links';
 
 function selectorOf({ model, version }: Kind): string {
   return `trimtab/model=${model}` + (version ? `,trimtab/version=${version}` : '');
@@ -18,7 +19,7 @@ function selectorOf({ model, version }: Kind): string {
 /** The targets on the first page: a card for each one that has figures, and one for each other kind. */
 @Component({
   selector: 'tt-network-section',
-  imports: [Figures, Pill, RouterLink, Shares],
+  imports: [Figures, GuideLinks, Pill, RouterLink, Shares],
   template: `
     @for (kind of withFigures(); track $index) {
       <h2>{{ kind.name }}</h2>
@@ -58,6 +59,9 @@ function selectorOf({ model, version }: Kind): string {
             }
             @if (!isBlank(target)) {
               <tt-figures [figures]="target.figures" [target]="target.name" />
+            }
+            @if (kind.daily; as list) {
+              <tt-guide-links [target]="target.name" [list]="list" />
             }
           </li>
         }
@@ -126,6 +130,7 @@ function selectorOf({ model, version }: Kind): string {
 })
 export class NetworkSection {
   private readonly alarms = inject(Attention).alarms.value;
+  private readonly extensions = inject(EXTENSIONS);
   readonly kinds = input.required<Kind[]>();
   protected readonly word = syncWord;
 
@@ -134,8 +139,9 @@ export class NetworkSection {
     this.kinds().map(kind => ({
       ...kind,
       selector: selectorOf(kind),
+      daily: kind.figures.find(({ path }) => this.extensions.some(({ model, dailyGuide }) => model === kind.model && dailyGuide === path))?.path,
       hasPorts: kind.figures.some(({ path }) => isPortList(path.slice(1))),
-      name: kind.name ?? plural(kind.model),
+      name: kind.name ?? `Model ${kind.model}`,
       targets: kind.targets.map(one =>
         one.sync === 'in-sync' && this.withSessions().has(one.name) ? { ...one, sync: 'partly-in-effect' } : one,
       ),

@@ -18,6 +18,7 @@ import { renewal } from '../../ui/renewal';
 import { refresh } from '../../ui/refresh';
 import { ChangeTitle } from '../../ui/change-title';
 import { AlarmSection } from './alarm-section';
+import { DoctorSection } from './doctor-section';
 import { NetworkSection } from './network-section';
 import { WaitingSection } from './waiting-section';
 import { Welcome } from './welcome';
@@ -29,7 +30,7 @@ const CHANGES_MAX = 5;
 /** The first page: the alarms, what waits for the reader, what is under way, and then the network. */
 @Component({
   selector: 'tt-start',
-  imports: [Ago, AlarmSection, Cards, ChangeTitle, Empty, NetworkSection, ProblemNote, RouterLink, WaitingSection, Welcome],
+  imports: [Ago, AlarmSection, Cards, ChangeTitle, DoctorSection, Empty, NetworkSection, ProblemNote, RouterLink, WaitingSection, Welcome],
   templateUrl: './start.html',
   styleUrl: './start.scss',
 })
@@ -38,7 +39,7 @@ export class StartPage {
   private readonly transactions = inject(Transactions);
   private readonly attention = inject(Attention);
   private readonly connection = inject(Connection);
-  private readonly session = inject(Session);
+  protected readonly session = inject(Session);
   private readonly basket = inject(Basket);
 
   protected readonly all = resource({ loader: ({ abortSignal }) => this.overview.kinds(undefined, abortSignal) });

@@ -646,7 +646,7 @@ paths:
         - name: q
           in: query
           required: true
-          description: The text to find, in any case. An IP or MAC address is also found in the last reported state.
+          description: The text to find, in any case. An IP or MAC address is also found in the last reported state, and `ADDRESS:PORT` finds a node that has both.
           schema: {type: string, minLength: 1, maxLength: 200}
         - name: target
           in: query

@@ -8,6 +8,7 @@ import dev.trimtab.api.rest.http.Urls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,21 @@ final class FindTest {
                                 "/site[site-id=paris]/sim-card[sim-id=" + id + "]",
                                 "/site[site-id=paris]/device-group[device-group-id=staff]/device[device-id=" + id
                                         + "]"));
+    }
+
+    @Test
+    void searchFindsAnAddressWithItsPort() {
+        rest.put(ACME + "/site/oslo", """
+                {'upf': [{'upf-id': 'a', 'address': '192.0.2.7', 'port': 8805}, {'upf-id': 'b', 'address': '192.0.2.7', 'port': 8806},
+                         {'upf-id': 'c', 'address': '2001:db8::7', 'port': 8805}]}""");
+        List<List<String>> found = Stream.of("192.0.2.7:8806", "%5B2001:db8::7%5D:8805", "2001:db8::7", "192.0.2.7:1")
+                .map(text -> paths(rest.get("/api/v1/search?q=" + text), "results"))
+                .toList();
+        rest.delete(ACME + "/site/oslo");
+
+        String upf = "/site[site-id=oslo]/upf[upf-id=";
+        List<String> last = List.of(upf + "c]/address");
+        assertThat(found).containsExactly(List.of(upf + "b]/address"), last, last, List.of());
     }
 
     @Test

@@ -32,6 +32,11 @@ final class Hits {
         }
     }
 
+    /** Whether the wanted text may be an address with a port. */
+    boolean hasColon() {
+        return lower.indexOf(':') >= 0;
+    }
+
     /** The index of the wanted text in another one, ignoring case; -1 if it is not there. */
     int find(String text) {
         char first = lower.charAt(0);

@@ -95,8 +95,32 @@ final class TargetSearch {
             }
             if (schema != null && !schema.isKey() && !schema.isSecret()) {
                 member(at, schema, child);
+                if (hits.hasColon() && schema.name().equals("address") && child.body() instanceof String address) {
+                    addressWithPort(at, container, address);
+                }
             }
         }
+    }
+
+    /** Finds the leaves {@code address} and {@code port} of one node by what people write for both, such as {@code 192.0.2.1:830}. */
+    private void addressWithPort(Place at, DataContainerNode container, String address) {
+        SchemaNode port = at.schema().child("port");
+        if (port == null || port.kind() != SchemaNode.Kind.LEAF || port.isSecret() || hits.find(address) >= 0) {
+            return;
+        }
+        DataContainerChild set = container.childByArg(port.id());
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        for (String number : set == null ? port.defaults() : List.of(text(port, set.body()))) {
+            String text = host + ":" + number;
+            int position = hits.find(text);
+            if (position >= 0 && isVisible(at, "address") && isVisible(at, "port")) {
+                found(at.path().child("address"), Found.Kind.VALUE, text, position);
+            }
+        }
+    }
+
+    private boolean isVisible(Place parent, String leaf) {
+        return parent.open() || target.visibility().visible(parent.path().child(leaf));
     }
 
     private void member(Place parent, SchemaNode schema, NormalizedNode node) {

@@ -20,6 +20,8 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.Configurations;
@@ -98,7 +100,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         }
         String title = Ascii.truncate(
                         first.path("operation").asText() + " "
-                                + path + " on "
+                                + inWords(Path.parse(path)) + " on "
                                 + first.path("selector")
                                         .asText(first.path("target").asText()),
                         TITLE_MAX,
@@ -107,6 +109,25 @@ record Orders(Kernel kernel, Subjects subjects) {
         requireCanGoOut(tried.result());
         return order(title, author, comment, policy, places(members, tried.result()), all, null)
                 .startingNow(kernel.targets());
+    }
+
+    /** Names a place and the entries around it, such as "mtu of interface eth1". */
+    static String inWords(Path path) {
+        List<String> words = new ArrayList<>();
+        for (PathElement element : path.elements().reversed()) {
+            String name = element.name().substring(element.name().indexOf(':') + 1);
+            List<String> keys = element.keys().values().stream()
+                    .filter(key -> !key.equals("*"))
+                    .toList();
+            if (!keys.isEmpty()) {
+                words.add(name + " " + String.join(" ", keys));
+            } else if (!element.keys().isEmpty()) {
+                words.add("each " + name);
+            } else if (words.isEmpty()) {
+                words.add(name);
+            }
+        }
+        return words.isEmpty() ? "the configuration" : String.join(" of ", words);
     }
 
     Order ofTemplate(Principal author, Order.Template template, String policy, String comment) {

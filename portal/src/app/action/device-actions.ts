@@ -1,0 +1,28 @@
+import { Component, computed, input, output, signal } from '@angular/core';
+import { SYSTEM, Target, TARGETS } from '../api/targets';
+import { entryOf } from '../model/path';
+import { callAccess } from '../ui/access';
+import { ActionButtons } from './action-buttons';
+
+/** The buttons that ping from a gNMI device and reboot it. An observed one is never rebooted. */
+@Component({
+  selector: 'tt-device-actions',
+  imports: [ActionButtons],
+  template: `
+    @if (isGnmiDevice() && access() !== 'none') {
+      <tt-action-buttons target="system" [path]="entry()" [omitted]="device().state?.['observe-only'] ? ['reboot'] : []" (called)="called.emit()" />
+    }
+  `,
+})
+export class DeviceActions {
+  readonly device = input.required<Target>();
+  readonly called = output();
+
+  private readonly name = computed(() => this.device().name);
+  protected readonly entry = computed(() => entryOf(TARGETS, ['name'], { name: this.name() }));
+  protected readonly access = callAccess(signal(SYSTEM), this.entry);
+  protected readonly isGnmiDevice = computed(() => {
+    const { connection } = this.device();
+    return !!connection?.['address'] && connection['protocol'] !== 'netconf';
+  });
+}
