@@ -65,7 +65,7 @@ it('finds a router by its address and port, and says on its page that a ping got
   await look(portal, page, 'routers start');
 
   await page.getByRole('combobox', { name: 'Search' }).fill(`127.0.0.1:${device.at}`);
-  await page.getByRole('group', { name: 'north-1' }).getByRole('option').click();
+  await page.getByRole('option', { name: 'Address of north-1' }).click();
   await page.route('**/actions?path=*ping', route => route.fulfill({ json: { sent: 3, received: 0 } }));
   await button(page, 'Reboot').waitFor();
   await look(portal, page, 'routers actions');
@@ -94,8 +94,9 @@ it('rolls out an MTU in 10 clicks, and shows the change', async () => {
   await page.getByLabel('In waves').check();
   await page.getByRole('row', { name: '2 north-2' }).waitFor();
   await page.getByRole('row', { name: 'New logins 2' }).waitFor();
-  await page.getByLabel('Let it settle for').selectOption('5 seconds');
+  await button(page, 'Roll out to 2 targets in 2 waves').and(page.locator(':enabled')).waitFor();
   await look(portal, page, 'routers waves');
+  await page.getByLabel('Let it settle for').selectOption('5 seconds');
   await button(page, 'Roll out to 2 targets in 2 waves').click();
   await page.getByText('completed', { exact: true }).waitFor();
   await page.getByRole('row', { name: /MTU 1400 9000/ }).waitFor();

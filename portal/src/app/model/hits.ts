@@ -32,7 +32,10 @@ export function grouped(hits: Hit[]): Group[] {
 function foundOf({ target, path, text, match }: Hit): Found {
   const place = parsePath(path);
   const below = target === 'system' && place.at(2)?.name === 'target' ? place.slice(3).map(({ name }) => name).join('/') : undefined;
-  if (below === '' || below === 'connection/address') return { target: place[2].keys['name'], path: [], text, about: below ? 'Address of the target' : 'Target' };
+  if (below === '' || below === 'connection/address') {
+    const { name } = place[2].keys;
+    return { target: name, path: [], text, about: below ? `Address of ${name}` : 'Target' };
+  }
   const { above, name, leaf, object } = named(target, place);
   const what = match === 'identifier' ? label(place.at(-1)!.name) : name;
   const about = [what, leaf, ...above.split(' / ').slice(1, -1).reverse()].filter(Boolean).join(', ');

@@ -10,7 +10,7 @@ import { Report } from './phones';
     <div role="alert">
       @for (report of reports(); track $index) {
         <p>
-          Has <b>{{ report.name }}</b> been found? {{ report.principal }} reported it lost <tt-ago [time]="report.time" />.
+          Has <b>{{ report.name }}</b> been found? Its owner {{ report.principal }} reported it lost <tt-ago [time]="report.time" />.
         </p>
       }
       <p>If you resume a lost device, whoever has it can use the network.</p>
