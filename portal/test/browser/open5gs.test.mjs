@@ -43,6 +43,7 @@ async function answer(page, answers) {
 
 it('asks for the core once, and allows its database, metrics and credentials', async () => {
   const page = await portal.signedIn('');
+  await page.getByRole('link', { name: 'Begin the setup' }).click();
   await answer(page, { 'Name of the enterprise': 'acme' });
   assert.ok(await page.getByRole('radio', { name: 'SD-Core' }).isChecked());
   await page.getByRole('radio', { name: 'Open5GS' }).check();
