@@ -105,7 +105,7 @@ describe('an action', () => {
     await page.getByRole('button', { name: 'Test' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Test' }).click();
 
-    await page.getByRole('dialog').getByText('Result').waitFor();
+    await page.getByRole('dialog').getByText('Result', { exact: true }).waitFor();
     assert.ok(received.includes('POST'));
   });
 });
