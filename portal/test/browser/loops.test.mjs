@@ -97,7 +97,7 @@ describe('a loop', () => {
     await page.getByRole('heading', { name: 'Proposal: faster' }).waitFor();
     await portal.picture(page, 'loop');
     assert.deepEqual(await findings(page), []);
-    await page.getByRole('button', { name: /^Commit to / }).click();
+    await page.getByRole('button', { name: 'Commit', exact: true }).click();
     await page.getByRole('heading', { name: 'Proposal: faster' }).waitFor({ state: 'detached' });
     assert.equal(await portal.request('GET', '/aether/v2.1.x/tuned/traffic-class/gold/qci'), 5);
 
