@@ -22,7 +22,7 @@ export interface RowGroup {
 }
 
 export const EDIT_KINDS: EditKind[] = ['added', 'changed', 'deleted'];
-const BY_NAME = new Intl.Collator('en', { numeric: true });
+export const BY_NAME = new Intl.Collator('en', { numeric: true });
 
 /** What becomes of the object: one that gets or loses a value is changed. */
 export function kindOf({ leaf, edit: { before, after } }: Row): EditKind {

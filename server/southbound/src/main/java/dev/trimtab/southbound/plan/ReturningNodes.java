@@ -97,7 +97,7 @@ final class ReturningNodes {
                                                 && ChangedNodes.agree(one, shown, leaf.instance())));
     }
 
-    /** The deletion of a leaf-list leaves the values of others. So its undo keeps what they have added and removed since. */
+    /** The deletion of a leaf-list leaves the values of others. So its undo keeps what they have added and removed since. An undo that deletes it writes the earlier values instead. */
     Node withEditsOfOthers(Node node, LoggedChange undo, ChangedNodes changed, PresentTree present) {
         Instance at = PathResolver.logged(intended.model(), node.path());
         SchemaNode schema = at.schema();
@@ -109,7 +109,8 @@ final class ReturningNodes {
                 || state.memory().hasDoubtsAbout(node.path())
                 || reads.hashed(state.policy()).contains(at)
                 || present.isUnreadable(node.path())
-                || state.history().undoesDifference(undo)) {
+                || state.history().undoesDifference(undo)
+                || state.history().undoneBy(undo).filter(undone -> undone.lineage().isUndo()).isPresent()) {
             return node;
         }
         List<Object> saved = LeafLists.values(schema, TreeEdits.decode(intended.model(), at, node.text()));

@@ -123,6 +123,7 @@ class DeliveryCheckTest {
             ORDERED_LIST    | REPORT | false | refusal, change rule[u]/action=drop ^rule[u], ignored_updates, change rule[a]/action=drop, undo 2
             LEAF_LIST       | REPORT | false | lost_answer, change search[.=u], ignored_updates, value search[.=c], undo 2
             LEAF_LIST       | REPORT | false | lost_answer, value search[.=c], ignored_updates, value -search[.=c], undo 2
+            LEAF_LIST       | REPORT | false | change search[.=u], colleague search[.=c], undo 1, undo 2
             LEAF_LIST       | REPORT | false | value search[.=c], change -search, colleague -search[.=a], undo 2, undo 3
             CHOICE          | CORRECT | true | import, lost_answer, change clock/utc/offset=u, colleague clock/city=c, undo 2
             LEAF_LIST       | REPORT | true | import, change -search[.=a], colleague search[.=c], service search[.=s], correct
