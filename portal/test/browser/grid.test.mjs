@@ -27,7 +27,10 @@ const CONFIGURATION = {
 };
 const HINTS = [
   ['/system/hints/hint[model=edge][path=/]', { title: 'Switch', figure: [{ title: 'Ports up', path: '/interfaces/interface' }] }],
-  ['/system/hints/hint[model=edge][path=/interfaces/interface]', { health: [{ title: 'up', leaf: 'enabled', value: 'true', tone: 'good' }] }],
+  [
+    '/system/hints/hint[model=edge][path=/interfaces/interface]',
+    { health: [{ title: 'up', leaf: 'enabled', value: 'true', tone: 'good' }] },
+  ],
 ];
 let portal;
 
@@ -120,7 +123,8 @@ it("edits one cell on a switch's own page, and only the ticked rows of many", as
 });
 
 it('gives another model its own grid, and none for a list that it lacks', async test => {
-  const text = 'module spine { namespace urn:spine; prefix s; container interfaces { list interface { key name; leaf name { type string; } leaf speed { type uint16; } } } }';
+  const text =
+    'module spine { namespace urn:spine; prefix s; container interfaces { list interface { key name; leaf name { type string; } leaf speed { type uint16; } } } }';
   const path = '/system/targets/target[name=spine-1]';
   await portal.request('PUT', '/api/v1/models/spine/1.0.0', { source: [{ 'file-name': 'spine.yang', text, implemented: true }] });
   await system('update', [[path, { model: 'spine', version: '1.0.0' }]]);
@@ -128,7 +132,9 @@ it('gives another model its own grid, and none for a list that it lacks', async 
     await system('delete', [[path]]);
     await portal.request('DELETE', '/api/v1/models/spine/1.0.0');
   });
-  await commit([{ operation: 'update', target: 'spine-1', path: '/', value: { interfaces: { interface: [{ name: 'up1', speed: 400 }] } } }]);
+  await commit([
+    { operation: 'update', target: 'spine-1', path: '/', value: { interfaces: { interface: [{ name: 'up1', speed: 400 }] } } },
+  ]);
   const asked = list => `ask?${new URLSearchParams({ selector: 'trimtab/model in (edge,spine)', path: list })}`;
 
   const page = await portal.signedIn(asked('/interfaces/interface'));

@@ -316,7 +316,11 @@ it('shows a change while it is checked, and a loss with the commit before it', a
   await portal.request('PATCH', hints, { hint });
   test.after(() => Promise.all(hint.map(({ path }) => portal.request('DELETE', `${hints}/hint[model=router][path=${path}]`))));
   const operations = [{ operation: 'update', target: 'north-2', path: `${PORT}/description`, value: 'to the spine' }];
-  const { rollout } = await portal.request('POST', '/api/v1/transactions', { operations, comment: 'Name the uplink', verify: { settle: 3600 } });
+  const { rollout } = await portal.request('POST', '/api/v1/transactions', {
+    operations,
+    comment: 'Name the uplink',
+    verify: { settle: 3600 },
+  });
   const page = await portal.signedIn(`rollouts/${rollout}`);
   await page.getByText(/^Checking, \d+ min left$/).waitFor();
   await page.getByRole('group', { name: 'Ports up' }).getByText('1 up').waitFor();
@@ -332,7 +336,12 @@ it('shows a change while it is checked, and a loss with the commit before it', a
   await page.goto(`${portal.url}/portal/targets/north-2`);
   const card = page.getByRole('region', { name: 'Lost neighbours' });
   await card.getByText('(BGP neighbours): down').waitFor();
-  await card.getByRole('listitem').filter({ hasText: 'Name the uplink' }).getByRole('link', { name: 'Undo', exact: true }).first().waitFor();
+  await card
+    .getByRole('listitem')
+    .filter({ hasText: 'Name the uplink' })
+    .getByRole('link', { name: 'Undo', exact: true })
+    .first()
+    .waitFor();
   await look(portal, page, 'routers loss');
 });
 

@@ -10,7 +10,12 @@ import { ActionButtons } from './action-buttons';
   imports: [ActionButtons],
   template: `
     @if (isGnmiDevice() && access() !== 'none') {
-      <tt-action-buttons target="system" [path]="entry()" [omitted]="device().state?.['observe-only'] ? ['reboot'] : []" (called)="called.emit()" />
+      <tt-action-buttons
+        target="system"
+        [path]="entry()"
+        [omitted]="device().state?.['observe-only'] ? ['reboot'] : []"
+        (called)="called.emit()"
+      />
     }
   `,
 })

@@ -1,5 +1,17 @@
 import { NgTemplateOutlet } from '@angular/common';
-import { afterRenderEffect, Component, computed, contentChild, ElementRef, inject, input, linkedSignal, model, signal, TemplateRef } from '@angular/core';
+import {
+  afterRenderEffect,
+  Component,
+  computed,
+  contentChild,
+  ElementRef,
+  inject,
+  input,
+  linkedSignal,
+  model,
+  signal,
+  TemplateRef,
+} from '@angular/core';
 import { Router } from '@angular/router';
 import { Field, valueAt } from '../model/fields';
 import { GridColumns, GridRow, hasSequenceNumbers, nameOfRow, numberBefore } from '../model/grid';
@@ -99,7 +111,9 @@ export class EntryGrid {
 
   constructor() {
     const host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
-    afterRenderEffect(() => this.editor()?.field && host.querySelector<HTMLElement>('.editor tt-field-row :is(input, select, textarea)')?.focus());
+    afterRenderEffect(
+      () => this.editor()?.field && host.querySelector<HTMLElement>('.editor tt-field-row :is(input, select, textarea)')?.focus(),
+    );
   }
 
   protected tickAll(isAll: boolean): void {
@@ -124,12 +138,17 @@ export class EntryGrid {
 
   protected editTicked(how: Pick<Editor, 'field' | 'inserts'>): Promise<boolean> {
     const ticks = this.ticks();
-    return this.open(how, async () => (ticks.isAll ? await this.all()() : [...this.touched.values()]).filter(row => isTicked(ticks, idOf(row))));
+    return this.open(how, async () =>
+      (ticks.isAll ? await this.all()() : [...this.touched.values()]).filter(row => isTicked(ticks, idOf(row))),
+    );
   }
 
   /** Inserts beside this entry at each target that has it. */
   protected insertAt(row: GridRow): Promise<boolean> {
-    return this.open({ row: idOf(row), inserts: true, value: hasSequenceNumbers(this.schema()) ? numberBefore(row, this.rows()) : undefined }, () => this.all()(row.path));
+    return this.open(
+      { row: idOf(row), inserts: true, value: hasSequenceNumbers(this.schema()) ? numberBefore(row, this.rows()) : undefined },
+      () => this.all()(row.path),
+    );
   }
 
   private open(how: Omit<Editor, 'entries'>, find: () => Promise<GridRow[]>): Promise<boolean> {

@@ -61,7 +61,9 @@ export class InsertEntry {
   protected readonly isNumbered = computed(() => hasSequenceNumbers(this.schema()));
   protected readonly document = computed(() => {
     const schema = this.schema();
-    return untracked(() => new NodeDocument(writable(layout(schema, keysOf(schema))), this.number() ? { 'sequence-id': this.number() } : {}));
+    return untracked(
+      () => new NodeDocument(writable(layout(schema, keysOf(schema))), this.number() ? { 'sequence-id': this.number() } : {}),
+    );
   });
   protected readonly hasOneInEachList = computed(
     () => new Set(this.entries().map(({ target, path }) => target + formatPath(listOf(path)))).size === this.entries().length,

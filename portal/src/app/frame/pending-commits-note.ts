@@ -36,38 +36,41 @@ const DAY_SECONDS = 86_400;
       @if (!commit.problem && checkOf(commit); as page) {
         <section class="card row" [attr.aria-label]="'Commit ' + commit.id + ' is being checked'">
           <tt-pill tone="waiting">checking</tt-pill>
-          <span class="grow"><a [routerLink]="page">A change</a> by {{ commit.principal }} is being checked, and locks {{ commit.targets.join(', ') }}. Nobody needs to confirm it.</span>
+          <span class="grow"
+            ><a [routerLink]="page">A change</a> by {{ commit.principal }} is being checked, and locks {{ commit.targets.join(', ') }}.
+            Nobody needs to confirm it.</span
+          >
         </section>
       } @else {
-      <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
-        <div class="row">
-          <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
-            commit.problem ? 'the undo has failed' : 'undone in ' + left(commit)
-          }}</tt-pill>
-          <span class="grow">
-            @if (commit.transaction) {
-              <a [routerLink]="['/history', commit.transaction]">A change</a>
-            } @else {
-              A commit
+        <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
+          <div class="row">
+            <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
+              commit.problem ? 'the undo has failed' : 'undone in ' + left(commit)
+            }}</tt-pill>
+            <span class="grow">
+              @if (commit.transaction) {
+                <a [routerLink]="['/history', commit.transaction]">A change</a>
+              } @else {
+                A commit
+              }
+              @if (commit.locks === false) {
+                by {{ commit.principal }} waits for a decision, and is still in {{ commit.targets.join(', ') }}.
+              } @else {
+                by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
+              }
+            </span>
+            @if (commit['may-decide']) {
+              @if (commit.locks !== false) {
+                <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="extend(commit)">10 more minutes</button>
+              }
+              <button type="button" class="button danger" [disabled]="attempt.isBusy()" (click)="cancel(commit)">Undo now</button>
+              <button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="confirm(commit)">Confirm</button>
             }
-            @if (commit.locks === false) {
-              by {{ commit.principal }} waits for a decision, and is still in {{ commit.targets.join(', ') }}.
-            } @else {
-              by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
-            }
-          </span>
-          @if (commit['may-decide']) {
-            @if (commit.locks !== false) {
-              <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="extend(commit)">10 more minutes</button>
-            }
-            <button type="button" class="button danger" [disabled]="attempt.isBusy()" (click)="cancel(commit)">Undo now</button>
-            <button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="confirm(commit)">Confirm</button>
+          </div>
+          @if (commit.problem) {
+            <p class="soft">{{ commit.problem }}</p>
           }
-        </div>
-        @if (commit.problem) {
-          <p class="soft">{{ commit.problem }}</p>
-        }
-      </section>
+        </section>
       }
     }
   `,

@@ -10,11 +10,16 @@ export function placesOfActions(node: Schema, key = ''): string[] {
 }
 
 /** What a call has come to. That it has returned does not mean that all went well, so only a call without an output is "done". */
-export function resultOf({ target, name }: { target: string; name: string }, output: Record<string, unknown>): { text: string; isBad?: boolean } {
+export function resultOf(
+  { target, name }: { target: string; name: string },
+  output: Record<string, unknown>,
+): { text: string; isBad?: boolean } {
   const own = target === 'system' ? withoutModule(name) : '';
   if (own === 'reboot') return { text: 'The device has accepted the reboot.' };
   if (own !== 'ping') return { text: Object.keys(output).length ? 'This is the result.' : 'Done.' };
   const [sent, received] = [Number(output['sent'] ?? 0), Number(output['received'] ?? 0)];
   if (!received) return { text: 'No reply came.', isBad: true };
-  return received < sent ? { text: `Only ${received} of ${sent} requests got a reply.`, isBad: true } : { text: 'Every request got a reply.' };
+  return received < sent
+    ? { text: `Only ${received} of ${sent} requests got a reply.`, isBad: true }
+    : { text: 'Every request got a reply.' };
 }

@@ -23,7 +23,10 @@ it('says that all is well only if the list is empty and fresh', () => {
     [{ waiting: 2 }, '2 things wait for you'],
     [{ waiting: 1, figures: [down('Ports up', 2)] }, '2 ports down, and one thing waits for you'],
     [{ figures: undefined }, 'Checking'],
-    [{ figures: [down('Ports up', 2), down('BGP neighbours up', 1), down('Ports up', 1)] }, '3 ports down, and one of the BGP neighbours down'],
+    [
+      { figures: [down('Ports up', 2), down('BGP neighbours up', 1), down('Ports up', 1)] },
+      '3 ports down, and one of the BGP neighbours down',
+    ],
     [{ alarms: { ...EMPTY, counts: { ...NONE, shelved: 1 } } }, 'One alarm is shelved'],
   ];
 

@@ -109,7 +109,10 @@ export function verdict({ isConnected, alarms, waiting, hasFailed, figures }: Kn
   const waits = waiting === 1 ? 'one thing waits for you' : `${waiting} things wait for you`;
   if (open) return not(`${open === 1 ? 'One alarm' : `${open} alarms`}${waiting ? `, and ${waits}` : ''}`);
   const shelved = alarms?.counts['shelved'];
-  const faults = [...failing(figures ?? []), ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : [])];
+  const faults = [
+    ...failing(figures ?? []),
+    ...(shelved ? [shelved === 1 ? 'one alarm is shelved' : `${shelved} alarms are shelved`] : []),
+  ];
   const listed = (phrases: string[]) => not(phrases.join(', and ').replace(/^o/, 'O'));
   if (waiting) return listed([...faults, waits]);
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');

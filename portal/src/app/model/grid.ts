@@ -7,7 +7,14 @@ import { isState, keysOf, Schema } from './schema';
 
 /** The rules of OpenConfig's and the IETF's access lists, and the leaves that tell them apart. */
 const RULE_LIST = /^(acl-entry|ace)$/;
-const RULE_COLUMNS = [/^description$/, /^forwarding(-action)?$/, /^source-(address|ipv.-network)$/, /^destination-(address|ipv.-network)$/, /^protocol$/, /^destination-port$/];
+const RULE_COLUMNS = [
+  /^description$/,
+  /^forwarding(-action)?$/,
+  /^source-(address|ipv.-network)$/,
+  /^destination-(address|ipv.-network)$/,
+  /^protocol$/,
+  /^destination-port$/,
+];
 
 /** One entry of a list, with the values that its grid needs. */
 export interface GridRow {
@@ -42,7 +49,8 @@ export function gridColumns(path: Path, list: Schema, chosen: string[] = [], mor
   const named = chosen.length ? chosen : list['x-hint']?.column;
   const usual = () => {
     if (isOfPorts) return ports.slice(1);
-    if (RULE_LIST.test(path.at(-1)?.name ?? '')) return RULE_COLUMNS.map(name => fields.filter(field => name.test(field.name) && !isState(field.schema)));
+    if (RULE_LIST.test(path.at(-1)?.name ?? ''))
+      return RULE_COLUMNS.map(name => fields.filter(field => name.test(field.name) && !isState(field.schema)));
     const { title, fields: short } = columns(list);
     return [...(title ? [fieldAt(title)] : []), ...short].map(field => [field]);
   };
@@ -68,7 +76,11 @@ export function entryFrom(texts: Record<string, string>, leaves: Field[]): Recor
   const entry = {};
   for (const { key, schema } of leaves.filter(({ key }) => key in texts)) {
     const text = texts[key];
-    putAt(entry, key, schema['x-yang-kind'] === 'leaf-list' ? text.split(', ').map(one => typed(one, schema.items ?? {})) : typed(text, schema));
+    putAt(
+      entry,
+      key,
+      schema['x-yang-kind'] === 'leaf-list' ? text.split(', ').map(one => typed(one, schema.items ?? {})) : typed(text, schema),
+    );
   }
   return entry;
 }
@@ -99,5 +111,8 @@ export function nameOfRow({ path }: GridRow): string {
 /** Whether a row has each of some words, in its name, its state or a column. */
 export function hasWords(row: GridRow, { values, health }: GridColumns, words: string): boolean {
   const text = [nameOfRow(row), health?.(row.entry)?.text, ...values.map(column => portCell(row.entry, column))].join(' ').toLowerCase();
-  return words.toLowerCase().split(/\s+/).every(word => text.includes(word));
+  return words
+    .toLowerCase()
+    .split(/\s+/)
+    .every(word => text.includes(word));
 }

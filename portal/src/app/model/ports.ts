@@ -5,7 +5,16 @@ import { HealthRule, isState, keysOf, Schema } from './schema';
 import { shown } from './values';
 
 /** The leaves of a port's row, by the names that common device models give them. */
-const COLUMNS = [/^oper-stat(us|e)$/, /^(enabled|admin-state|disable|shutdown)$/, /^description$/, /^(interface|port)-mode$/, /^access-vlan$/, /^(trunk-)?vlans$/, /^mtu$/, /^(port-)?speed$/];
+const COLUMNS = [
+  /^oper-stat(us|e)$/,
+  /^(enabled|admin-state|disable|shutdown)$/,
+  /^description$/,
+  /^(interface|port)-mode$/,
+  /^access-vlan$/,
+  /^(trunk-)?vlans$/,
+  /^mtu$/,
+  /^(port-)?speed$/,
+];
 
 /** Whether a list holds the ports of a device. The key leads to it from the root. */
 export function isPortList(key: string): boolean {
@@ -20,7 +29,12 @@ export function isProtocolState(key: string): boolean {
 /** The candidates for each column, such as `config/mtu` and `state/mtu`. The first column is the link's state. */
 export function portColumns(list: Schema): Field[][] {
   const fields = layout(list, keysOf(list)).parts.flatMap(part => part.fields);
-  const nameOf = ({ key }: Field) => key.split('/').map(withoutModule).join('/').replace(/^(ethernet\/)?(switched-vlan\/)?(config|state)\//, '');
+  const nameOf = ({ key }: Field) =>
+    key
+      .split('/')
+      .map(withoutModule)
+      .join('/')
+      .replace(/^(ethernet\/)?(switched-vlan\/)?(config|state)\//, '');
   return COLUMNS.map(name => fields.filter(field => name.test(nameOf(field))).sort((a, b) => a.key.localeCompare(b.key)));
 }
 

@@ -9,5 +9,10 @@ export function neighboursOf(rows: Signal<{ target: string }[]>): () => Map<stri
   const find = inject(EXTENSIONS).find(({ neighbours }) => neighbours)?.neighbours;
   const targets = computed(() => [...new Set(rows().map(({ target }) => target))].join());
   // The grid is of use without them.
-  return latest(resource({ params: () => targets() || undefined, loader: async ({ params }) => find?.(http, params.split(',')).catch(() => undefined) }));
+  return latest(
+    resource({
+      params: () => targets() || undefined,
+      loader: async ({ params }) => find?.(http, params.split(',')).catch(() => undefined),
+    }),
+  );
 }

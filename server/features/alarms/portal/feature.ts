@@ -4,7 +4,15 @@ import { Extension, setting } from '@portal/ui/extension';
 export const FEATURE: Extension = {
   routes: [{ path: 'compliance', title: 'Compliance', loadComponent: () => import('./compliance').then(m => m.CompliancePage) }],
   menu: [
-    { group: 'Operate', rank: 26, name: 'Compliance', icon: 'shield', link: '/compliance', lists: '/api/v1/compliance-rules', words: 'violations' },
+    {
+      group: 'Operate',
+      rank: 26,
+      name: 'Compliance',
+      icon: 'shield',
+      link: '/compliance',
+      lists: '/api/v1/compliance-rules',
+      words: 'violations',
+    },
     { group: 'This server', rank: 40, name: 'Alarm rules', icon: 'bell', ...setting('/system/alarms/rule'), words: 'thresholds' },
     {
       group: 'This server',

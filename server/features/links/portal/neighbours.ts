@@ -13,7 +13,10 @@ export async function neighboursOf(http: Http, names: string[]): Promise<Map<str
   const found = new Map<string, string>();
   for (const { devices, links } of maps) {
     const nameOf = new Map(devices.map(({ id, name }) => [id, name]));
-    for (const [near, far] of links.flatMap(({ a, b }) => [[a, b], [b, a]])) {
+    for (const [near, far] of links.flatMap(({ a, b }) => [
+      [a, b],
+      [b, a],
+    ])) {
       if (near.path) found.set(`${near.device} ${formatPath(parsePath(near.path))}`, `${nameOf.get(far.device) ?? far.device} ${far.port}`);
     }
   }

@@ -11,7 +11,9 @@ export const FEATURE: Extension = {
     { path: 'targets/:target/rollouts', ...list },
     { path: 'targets/:target/rollouts/:id', ...one },
   ],
-  menu: [{ name: 'Rollouts', icon: 'waves', link: '/rollouts', lists: '/api/v1/rollouts', group: 'Operate', rank: 35, words: 'waves templates' }],
+  menu: [
+    { name: 'Rollouts', icon: 'waves', link: '/rollouts', lists: '/api/v1/rollouts', group: 'Operate', rank: 35, words: 'waves templates' },
+  ],
   model: 'lifecycle',
   targetViews: [{ name: 'Rollouts', icon: 'waves', route: ['rollouts'] }],
   checksCommit: id => (id.startsWith('rollout-') ? ['/rollouts', id.slice('rollout-'.length)] : undefined),

@@ -27,7 +27,8 @@ const PACE = 5000;
   selector: 'tt-losses',
   imports: [Ago, ChangeTitle, PlaceLink, ProblemNote, RouterLink],
   templateUrl: './losses.html',
-  styles: ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } ul + b { margin-top: 6px; } li + li { margin-top: 4px; } .by { margin-inline: 8px; } a, .link { text-decoration: underline; }',
+  styles:
+    ':host { display: grid; gap: 6px; overflow-wrap: anywhere; } ul + b { margin-top: 6px; } li + li { margin-top: 4px; } .by { margin-inline: 8px; } a, .link { text-decoration: underline; }',
   host: { '[style.display]': 'shown() || found.error() ? null : "none"' },
 })
 export class Losses {
@@ -52,7 +53,9 @@ export class Losses {
         this.targets.get(target),
       ]);
       // An import has changed nothing at the device, so its undo brings nothing back.
-      const changes = transactions.filter(({ time, targets }) => isJustBefore(Date.parse(time)) && !targets.some(one => one.target === target && one.imported));
+      const changes = transactions.filter(
+        ({ time, targets }) => isJustBefore(Date.parse(time)) && !targets.some(one => one.target === target && one.imported),
+      );
       const entries = losses.slice(0, LOSSES_MAX).map(one => {
         const place = parsePath(one.path);
         return { ...one, place, name: Object.values(place.at(-1)?.keys ?? {}).join(' '), what: one.what.replace(/ up$/, '') };
@@ -60,7 +63,16 @@ export class Losses {
       const reachesBack = !next || Date.parse(transactions.at(-1)!.time) < Math.min(...times) - MINUTES * 60_000;
       const isCut = changes.length > CHANGES_MAX || !reachesBack;
       const isCompared = Date.parse(state?.drift?.checked ?? '') >= Math.max(...times);
-      return { loss: { entries, more: losses.length - entries.length, changes: changes.slice(0, CHANGES_MAX), isCut, drift: state?.drift, isCompared } };
+      return {
+        loss: {
+          entries,
+          more: losses.length - entries.length,
+          changes: changes.slice(0, CHANGES_MAX),
+          isCut,
+          drift: state?.drift,
+          isCompared,
+        },
+      };
     },
   });
   private readonly last = latest(this.found, this.target);

@@ -30,7 +30,19 @@ const FIGURES_MAX = 4;
 /** One rollout with its waves, live. */
 @Component({
   selector: 'tt-rollout',
-  imports: [Ago, Crumbs, MessagePipe, Pill, PlaceLink, ProblemNote, RolloutChange, RouterLink, TargetFigures, UndoRollout, VerificationTable],
+  imports: [
+    Ago,
+    Crumbs,
+    MessagePipe,
+    Pill,
+    PlaceLink,
+    ProblemNote,
+    RolloutChange,
+    RouterLink,
+    TargetFigures,
+    UndoRollout,
+    VerificationTable,
+  ],
   templateUrl: './rollout.html',
   styles: `
     .card,
@@ -82,7 +94,12 @@ export class RolloutPage {
     loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
   });
   protected readonly shown = latest(this.rollout, this.id);
-  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(wave => ({ ...summarized(wave, this.goal(wave)), isChecking: !!this.shown()?.verified && ['deploying', 'soaking'].includes(wave.status) })));
+  protected readonly waves = computed(() =>
+    (this.shown()?.waves ?? []).map(wave => ({
+      ...summarized(wave, this.goal(wave)),
+      isChecking: !!this.shown()?.verified && ['deploying', 'soaking'].includes(wave.status),
+    })),
+  );
   /** The state of a running check in words; empty without one. The page is read each second. */
   protected readonly checking = computed(() => {
     const one = this.shown();
@@ -97,7 +114,9 @@ export class RolloutPage {
   });
   /** The targets whose figures are shown while they are checked. */
   protected readonly watched = computed(() =>
-    this.waves().flatMap(({ isChecking, listed }) => (isChecking ? listed.map(({ name }) => this.targetOf(name)) : [])).slice(0, FIGURES_MAX),
+    this.waves()
+      .flatMap(({ isChecking, listed }) => (isChecking ? listed.map(({ name }) => this.targetOf(name)) : []))
+      .slice(0, FIGURES_MAX),
   );
   protected readonly isOfClusters = computed(() => this.target() !== SYSTEM);
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));

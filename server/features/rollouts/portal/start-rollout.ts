@@ -52,7 +52,9 @@ export class StartRollout {
   private readonly offersWaves = computed(() => this.write() === 'all' && this.targets().size > 1);
   /** The server masks the secrets of a change set, so they cannot be sent on. */
   protected readonly hasSecret = computed(() => JSON.stringify(this.operations()).includes(MASK));
-  protected readonly isChosen = computed(() => this.isOffered() && (this.way() === 'verify' || (this.way() === 'waves' && this.offersWaves())));
+  protected readonly isChosen = computed(
+    () => this.isOffered() && (this.way() === 'verify' || (this.way() === 'waves' && this.offersWaves())),
+  );
   protected readonly policy = signal<string | undefined>(undefined);
   protected readonly choices = WAVES;
   protected readonly waves = signal<string | undefined>(undefined);
@@ -70,8 +72,7 @@ export class StartRollout {
     loader: async () => (await this.configurations.list<{ name: string }>(SYSTEM, POLICIES, { fields: 'name' })).entries,
   });
   protected readonly plan = resource({
-    params: () =>
-      this.isChosen() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined,
+    params: () => (this.isChosen() && !this.hasSecret() ? { way: this.way(), wanted: this.wanted(), pace: this.pace() } : undefined),
     loader: async ({ params: { way, wanted, pace } }) => {
       if (way === 'verify') {
         const { changed, watched, unwatched, warnings } = await this.api.verify(wanted, '', true);
@@ -97,7 +98,11 @@ export class StartRollout {
     return [...new Set(this.planned()?.warnings)].filter(note => !told?.includes(note));
   });
   private readonly members = targetsInWords(
-    computed(() => (this.planned()?.waves.length ? this.planned()!.waves.flatMap(({ targets }) => targets) : [...this.targets()].flatMap(one => one ?? []))),
+    computed(() =>
+      this.planned()?.waves.length
+        ? this.planned()!.waves.flatMap(({ targets }) => targets)
+        : [...this.targets()].flatMap(one => one ?? []),
+    ),
   );
   private readonly ways = computed((): Way[] => {
     const isReady = this.planned()?.isEmpty === false;
@@ -107,7 +112,9 @@ export class StartRollout {
       name: 'verify',
       title: 'Now, and check it',
       about: 'The change is undone unless all that works now still works afterwards.',
-      action: needsApproval ? `Request approval for ${this.members()}, then commit and check it` : `Commit to ${this.members()}, and check it`,
+      action: needsApproval
+        ? `Request approval for ${this.members()}, then commit and check it`
+        : `Commit to ${this.members()}, and check it`,
       isReady,
       send: async (comment: string) => this.follow((await this.api.verify(this.wanted(), comment, false)).rollout),
     };

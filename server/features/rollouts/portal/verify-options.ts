@@ -24,10 +24,18 @@ const TIMES = [
     </label>
     @if (rows().length) {
       <table class="table" aria-label="Watched">
-        <thead><tr><th>Watched</th><th>Working now</th></tr></thead>
+        <thead>
+          <tr>
+            <th>Watched</th>
+            <th>Working now</th>
+          </tr>
+        </thead>
         <tbody>
           @for (row of rows(); track $index) {
-            <tr [class.soft]="!row.isWatched"><td>{{ row.what }}</td><td>{{ row.now }}</td></tr>
+            <tr [class.soft]="!row.isWatched">
+              <td>{{ row.what }}</td>
+              <td>{{ row.now }}</td>
+            </tr>
           }
         </tbody>
       </table>
@@ -50,7 +58,8 @@ const TIMES = [
       </label>
     </details>
   `,
-  styles: 'label { display: grid; gap: 4px; font-weight: 550; } .input { font-weight: 400; } details label { margin-top: 10px; } summary { cursor: pointer; } td { width: 50%; }',
+  styles:
+    'label { display: grid; gap: 4px; font-weight: 550; } .input { font-weight: 400; } details label { margin-top: 10px; } summary { cursor: pointer; } td { width: 50%; }',
 })
 export class VerifyOptions {
   readonly options = model.required<Verify>();

@@ -13,7 +13,15 @@ export const FEATURE: Extension = {
     { path: 'services/:service/edit', title: 'Edit', loadComponent: editPage },
   ],
   menu: [
-    { group: 'Operate', rank: 30, name: 'Services', icon: 'cart', link: '/services', lists: '/api/v1/services', words: 'catalogue order instances' },
+    {
+      group: 'Operate',
+      rank: 30,
+      name: 'Services',
+      icon: 'cart',
+      link: '/services',
+      lists: '/api/v1/services',
+      words: 'catalogue order instances',
+    },
   ],
   presents: async http => (await http.get(url('/api/v1/services'))).services.flatMap(({ offers }) => offers.map(({ target }) => target)),
 };

@@ -2,7 +2,14 @@ import { Extension, setting } from '@portal/ui/extension';
 
 export const FEATURE: Extension = {
   menu: [
-    { group: 'This server', rank: 30, name: 'Dials', icon: 'chart', ...setting('/system/telemetry/dial'), words: 'measurements prometheus telemetry' },
+    {
+      group: 'This server',
+      rank: 30,
+      name: 'Dials',
+      icon: 'chart',
+      ...setting('/system/telemetry/dial'),
+      words: 'measurements prometheus telemetry',
+    },
     { group: 'This server', name: 'Links to logs', ...setting('/system/telemetry/link'), words: 'grafana loki kibana', isUnlisted: true },
   ],
   cards: [

@@ -49,9 +49,14 @@ export class AskPage {
   };
   /** Whether the answer belongs to the form. Otherwise an action would ignore a filter that was only typed. */
   protected readonly isAsked = computed(
-    () => this.typed.path() === this.listed() && (['selector', 'filter'] as const).every(name => this.typed[name]() === (this[name]() ?? '')),
+    () =>
+      this.typed.path() === this.listed() && (['selector', 'filter'] as const).every(name => this.typed[name]() === (this[name]() ?? '')),
   );
-  protected readonly completions: Completions = new Completions(this.typed.selector, this.typed.path, computed(() => (this.change() ? this.selector() || '*' : undefined)));
+  protected readonly completions: Completions = new Completions(
+    this.typed.selector,
+    this.typed.path,
+    computed(() => (this.change() ? this.selector() || '*' : undefined)),
+  );
 
   protected ask(): void {
     const queryParams = Object.fromEntries(Object.entries(this.typed).map(([name, value]) => [name, value() || undefined]));

@@ -84,7 +84,16 @@ export class Matches {
       const grid = question.fields ? gridColumns(path, schema, asked) : gridColumns(path, schema, [], asked);
       // Another version may lack a leaf that nobody has asked for.
       const fields = grid.leaves.map(({ key }) => (asked.includes(key) ? key : `${key}?`)).join(',') || undefined;
-      return [{ question: { ...question, fields }, models: [sample.model], target: sample.name, name: path.at(-1)?.name ?? 'target', schema, grid }];
+      return [
+        {
+          question: { ...question, fields },
+          models: [sample.model],
+          target: sample.name,
+          name: path.at(-1)?.name ?? 'target',
+          schema,
+          grid,
+        },
+      ];
     } catch (error) {
       if (Problem.from(error).status !== 404) throw error;
       return [];

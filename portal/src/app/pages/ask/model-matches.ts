@@ -70,7 +70,8 @@ export class ModelMatches {
   protected readonly key = computed(() => JSON.stringify(this.answered()));
   protected readonly all = computed(() => {
     const question = this.answered();
-    return async (path?: Path) => this.rowsOf(question ? await this.bulk.matches({ ...question, path: path ? formatPath(path) : question.path }) : []);
+    return async (path?: Path) =>
+      this.rowsOf(question ? await this.bulk.matches({ ...question, path: path ? formatPath(path) : question.path }) : []);
   });
   protected readonly targets = computed(() => {
     const all = this.all();

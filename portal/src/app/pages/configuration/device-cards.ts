@@ -59,7 +59,8 @@ export class DeviceCards {
   });
   protected readonly changes = resource({
     params: this.version,
-    loader: async ({ abortSignal }) => (await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal)).transactions,
+    loader: async ({ abortSignal }) =>
+      (await this.transactions.list({ target: this.target(), limit: LINES_MAX }, abortSignal)).transactions,
   });
 
   constructor() {

@@ -43,7 +43,12 @@ export class PortsCard {
       const schema = await this.schemas.at(target, path);
       const columns = gridColumns(path, schema);
       const fields = [...new Set([...keysOf(schema), ...columns.leaves.map(({ key }) => key)])].join(',');
-      const { count, entries } = await this.api.list<Record<string, unknown>>(target, path, { limit: PORTS_MAX, fields, ...view }, abortSignal);
+      const { count, entries } = await this.api.list<Record<string, unknown>>(
+        target,
+        path,
+        { limit: PORTS_MAX, fields, ...view },
+        abortSignal,
+      );
       const rows = entries.map(entry => ({ target, path: entryOf(path, keysOf(schema), entry), entry }));
       return { schema, columns, count, rows, isUnreported: !count && isState(schema) };
     },

@@ -118,10 +118,12 @@ export class RestoreReportPage {
     [...Map.groupBy(this.report.value()?.backends ?? [], ({ sync }) => sync)].map(([sync, all]) => ({
       sync,
       heading: `${label(syncWord(sync).text)}: ${all.length === 1 ? '1 target' : `${all.length.toLocaleString('en')} targets`}`,
-      byMessage: [...Map.groupBy(all, ({ drift, message }) => (drift?.edits?.length ? DIFFERS : (message ?? '')))].map(([message, same]) => ({
-        message,
-        targets: same.map(({ target }) => target),
-      })),
+      byMessage: [...Map.groupBy(all, ({ drift, message }) => (drift?.edits?.length ? DIFFERS : (message ?? '')))].map(
+        ([message, same]) => ({
+          message,
+          targets: same.map(({ target }) => target),
+        }),
+      ),
       revoked: all.flatMap(({ target, drift }) => (drift?.revoked ?? []).map(path => ({ target, path }))),
       edits: all.flatMap(({ target, drift }) => (drift?.edits ?? []).map(edit => ({ ...edit, target }))),
     })),

@@ -45,7 +45,9 @@ export class GuideLinks {
       const links = (next || !title ? [] : entries).map(async entry => {
         const place = entryOf(outer, keys, entry);
         const text = entries.length > 1 ? `${title} in ${entryTitle(entry, place[0].keys)}` : title;
-        return (await this.rights.access('propose', target, [...place, ...inner])) === 'all' ? [{ text, path: formatPath([...place, ...inner]) }] : [];
+        return (await this.rights.access('propose', target, [...place, ...inner])) === 'all'
+          ? [{ text, path: formatPath([...place, ...inner]) }]
+          : [];
       });
       return (await Promise.all(links)).flat();
     },

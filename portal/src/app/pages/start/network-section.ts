@@ -139,7 +139,8 @@ export class NetworkSection {
     this.kinds().map(kind => ({
       ...kind,
       selector: selectorOf(kind),
-      daily: kind.figures.find(({ path }) => this.extensions.some(({ model, dailyGuide }) => model === kind.model && dailyGuide === path))?.path,
+      daily: kind.figures.find(({ path }) => this.extensions.some(({ model, dailyGuide }) => model === kind.model && dailyGuide === path))
+        ?.path,
       hasPorts: kind.figures.some(({ path }) => isPortList(path.slice(1))),
       name: kind.name ?? `Model ${kind.model}`,
       targets: kind.targets.map(one =>

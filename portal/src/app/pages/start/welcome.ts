@@ -23,7 +23,9 @@ import { ProblemNote } from '../../ui/problem-note';
           <section class="card">
             <h2>{{ first.purpose }}</h2>
             <p>A few steps lead to a configuration that works: {{ first.steps.join(', ') }}.</p>
-            <a class="button main" [routerLink]="['/new-target', first.model]">{{ setups.begun(first) ? 'Continue' : 'Begin' }} the setup</a>
+            <a class="button main" [routerLink]="['/new-target', first.model]"
+              >{{ setups.begun(first) ? 'Continue' : 'Begin' }} the setup</a
+            >
           </section>
         }
       </div>

@@ -130,7 +130,8 @@ class FailuresTest {
 
     @Test
     void doctorWithoutALeaderNamesTheWayThatNeedsNone() throws IOException {
-        try (var server = new ScriptedServer().answer("GET /api/v1/doctor/bundle", 503, "{\"detail\": \"no leader\"}")) {
+        try (var server =
+                new ScriptedServer().answer("GET /api/v1/doctor/bundle", 503, "{\"detail\": \"no leader\"}")) {
             CommandRun run = server.run(folder, "doctor --bundle " + folder.resolve("b.zip"));
 
             assertThat(run.code()).isEqualTo(3);

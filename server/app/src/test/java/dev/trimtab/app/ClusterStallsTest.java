@@ -83,7 +83,8 @@ class ClusterStallsTest {
     private String metrics(TestCluster cluster, int node) throws IOException {
         try (var client = TestCluster.client(cluster.certificate(), cluster.certificate())) {
             byte[] bundle = client.send(cluster.address(node), new NodeCommand.SupportBundle(), byte[].class, PATIENCE);
-            try (var zip = new ZipFile(Files.write(folder.resolve("metrics.zip"), bundle).toFile())) {
+            try (var zip = new ZipFile(
+                    Files.write(folder.resolve("metrics.zip"), bundle).toFile())) {
                 return text(zip, "metrics.txt");
             }
         }

@@ -48,8 +48,10 @@ class OrderTest {
         assertThat(server.get(TARGET).at("/job").findValuesAsText("id")).containsExactly("m", "a", "b", "z");
         String rows = "/api/v1/rows?selector=*&path=/job&fields=id";
         assertThat(server.get(rows).findValuesAsText("id")).containsExactly("m", "a", "b", "z");
-        assertThat(server.get(rows + "&cursor=t:/job%5Bid=a%5D").findValuesAsText("id")).containsExactly("b", "z");
-        assertThat(server.get(rows + "&cursor=t:/job%5Bid=gone%5D").findValuesAsText("id")).hasSize(4);
+        assertThat(server.get(rows + "&cursor=t:/job%5Bid=a%5D").findValuesAsText("id"))
+                .containsExactly("b", "z");
+        assertThat(server.get(rows + "&cursor=t:/job%5Bid=gone%5D").findValuesAsText("id"))
+                .hasSize(4);
         assertThat(server.get(TARGET + "/next").toString()).isEqualTo("[\"z\",\"a\",\"m\"]");
     }
 }

@@ -51,10 +51,8 @@ final class GridBench {
                     {"name": "d%d", "model": "ports", "version": "1.0.0", "label": [{"name": "group", "value": "g%d"}]}""".formatted(number, group))
                 .collect(Collectors.joining(","));
         rest.send("PATCH", "/api/v1/targets/system/data?path=/system/targets", "{\"target\": [" + targets + "]}");
-        String ports = IntStream.range(0, PORTS)
-                .mapToObj("""
-                    {"name": "eth%d", "description": "desk", "mtu": 9000, "vlans": [10, 20]}"""::formatted)
-                .collect(Collectors.joining(","));
+        String ports = IntStream.range(0, PORTS).mapToObj("""
+                    {"name": "eth%d", "description": "desk", "mtu": 9000, "vlans": [10, 20]}"""::formatted).collect(Collectors.joining(","));
         rest.send("POST", "/api/v1/transactions", """
             {"operations": [{"operation": "update", "selector": "group=g%d", "path": "/port", "value": [%s]}]}""".formatted(group, ports));
     }

@@ -139,7 +139,8 @@ class StoredFeaturesTest {
         awaitUndoAtTheDevice();
         JsonNode imported =
                 find(expected("transactions").required("transactions"), "comment", "imported from the backend");
-        assertThat(server.get("/api/v1/transactions/" + imported.required("transaction")).findValuesAsText("imported"))
+        assertThat(server.get("/api/v1/transactions/" + imported.required("transaction"))
+                        .findValuesAsText("imported"))
                 .containsExactly("true");
 
         JsonNode undo =

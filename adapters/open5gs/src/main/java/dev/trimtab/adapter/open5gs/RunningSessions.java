@@ -79,8 +79,8 @@ final class RunningSessions {
     /** Takes a session to have the settings of the moment when it was first seen. */
     private ObjectNode outdated(ObjectNode found, URI database, List<JsonNode> smfs) throws BackendException {
         String prefix = database + " ";
-        Map<String, String> before =
-                begun.computeIfAbsent(database, _ -> Map.copyOf(Maps.filterKeys(kept.all(), key -> key.startsWith(prefix))));
+        Map<String, String> before = begun.computeIfAbsent(
+                database, _ -> Map.copyOf(Maps.filterKeys(kept.all(), key -> key.startsWith(prefix))));
         Map<String, String> now = new HashMap<>();
         Map<String, String> old = new HashMap<>();
         for (JsonNode smf : smfs) {

@@ -103,7 +103,9 @@ final class SiteState {
             addCells();
             if (report.has(RunningSessions.UNSERVED) && !smf.has("error")) {
                 state.putObject("trimtab-subscribers:sessions")
-                        .put("outdated", imsis.values().stream().filter(this::isOutdated).count())
+                        .put(
+                                "outdated",
+                                imsis.values().stream().filter(this::isOutdated).count())
                         .put("without-card", withoutCard(configuration));
             }
         }

@@ -90,8 +90,8 @@ class StateTest extends DatabaseFixture {
         core.detach(Operator.phone(1));
         core.askForUnknownDnn(Operator.phone(2));
 
-        await().untilAsserted(
-                        () -> assertThat(site().findValuesAsText("connected")).containsExactlyInAnyOrder("Idle", "No", "No"));
+        await().untilAsserted(() ->
+                assertThat(site().findValuesAsText("connected")).containsExactlyInAnyOrder("Idle", "No", "No"));
     }
 
     @Test

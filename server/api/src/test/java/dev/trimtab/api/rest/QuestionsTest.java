@@ -114,9 +114,11 @@ final class QuestionsTest {
     void searchFindsWordsInTheTargetTheKeysAndTheValues() {
         assertThat(rows(ask("admin", CLASSES, "", "&fields=qci&search=ACME+9")))
                 .containsExactly("acme/traffic-class[traffic-class-id=voice]");
-        assertThat(ask("admin", CLASSES, "", "&search=vid").json().path("count").asInt()).isEqualTo(2);
+        assertThat(ask("admin", CLASSES, "", "&search=vid").json().path("count").asInt())
+                .isEqualTo(2);
         assertThat(rows(ask("admin", CLASSES, "", "&search=traffic"))).isEmpty();
-        assertThat(ask("admin", CLASSES, "", "&search=" + "x".repeat(201)).status()).isEqualTo(400);
+        assertThat(ask("admin", CLASSES, "", "&search=" + "x".repeat(201)).status())
+                .isEqualTo(400);
     }
 
     @Test

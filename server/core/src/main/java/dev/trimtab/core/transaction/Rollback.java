@@ -1,9 +1,6 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.log.history.ReverseHistory;
 import com.google.common.collect.Iterators;
-import java.util.Objects;
-import java.util.HashSet;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Migrated;
@@ -16,6 +13,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Erasure;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.history.ReverseHistory;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
@@ -38,8 +36,10 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -116,8 +116,9 @@ final class Rollback {
                 .map(target -> undoAt(target, store))
                 .toList();
         if (!undos.isEmpty() && undos.stream().allMatch(Optional::isPresent)) {
-            throw new Failure.FailedPrecondition("transaction " + transaction.index() + " was undone already, by transaction "
-                            + undos.getFirst().orElseThrow().index())
+            throw new Failure.FailedPrecondition(
+                            "transaction " + transaction.index() + " was undone already, by transaction "
+                                    + undos.getFirst().orElseThrow().index())
                     .asException();
         }
     }

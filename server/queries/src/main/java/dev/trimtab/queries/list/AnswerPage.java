@@ -82,8 +82,8 @@ public record AnswerPage(
                 }
             }
             if (rows.size() <= limit) {
-                for (Row row : rows(
-                        target, found, target.value().equals(after[0]) ? after[1] : "", limit + 1 - rows.size())) {
+                for (Row row :
+                        rows(target, found, target.value().equals(after[0]) ? after[1] : "", limit + 1 - rows.size())) {
                     bytes += row.path().length() + row.values().toString().length();
                     WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
                     rows.add(row);
@@ -128,7 +128,8 @@ public record AnswerPage(
         int last = Iterables.indexOf(all, one -> one.path().equals(after));
         return all.stream()
                 .skip(last + 1L)
-                .filter(one -> last >= 0 || after.startsWith(one.key() + "[") || NaturalOrder.compare(one.key(), after) > 0)
+                .filter(one ->
+                        last >= 0 || after.startsWith(one.key() + "[") || NaturalOrder.compare(one.key(), after) > 0)
                 .limit(limit)
                 .map(one -> new Row(target, one.path(), one.row().values()))
                 .toList();

@@ -264,7 +264,10 @@ final class ModelQuestion {
         @Override
         public Optional<String> orderedList() {
             return list.schema().orderedByUser()
-                    ? Optional.of(sight.path(entry).parent().child(list.path().elements().getLast().name()).toString())
+                    ? Optional.of(sight.path(entry)
+                            .parent()
+                            .child(list.path().elements().getLast().name())
+                            .toString())
                     : Optional.empty();
         }
 

@@ -159,7 +159,10 @@ public final class RowQuestion {
     /** The names of the columns; none before a model was found that it fits. */
     public List<String> columns() {
         return fields.isEmpty()
-                ? byModel.values().stream().findAny().map(ModelQuestion::columns).orElse(fields)
+                ? byModel.values().stream()
+                        .findAny()
+                        .map(ModelQuestion::columns)
+                        .orElse(fields)
                 : fields.stream().map(ModelQuestion::nameOf).distinct().toList();
     }
 

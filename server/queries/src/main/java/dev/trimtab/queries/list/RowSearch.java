@@ -1,13 +1,13 @@
 package dev.trimtab.queries.list;
 
-import java.util.regex.Pattern;
-import java.util.Objects;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +18,7 @@ public record RowSearch(List<String> words) {
     private static final int LENGTH_MAX = 200;
     /** Longer rows of digits, such as a part of an IMSI, are searched as text. */
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,3}");
+
     private static final Pattern RANGE = Pattern.compile("(?<!\\d)(\\d{1,18})(?:\\.\\.(\\d{1,18}))?(?!\\d)");
 
     /**
@@ -34,21 +35,28 @@ public record RowSearch(List<String> words) {
     }
 
     List<RowQuestion.Row> among(TargetId target, List<RowQuestion.Row> rows) {
-        return words.isEmpty() ? rows : rows.stream().filter(row -> hasAll(text(target, row))).toList();
+        return words.isEmpty()
+                ? rows
+                : rows.stream().filter(row -> hasAll(text(target, row))).toList();
     }
 
     private boolean hasAll(String text) {
-        return words.stream().allMatch(word -> NUMBER.matcher(word).matches() ? hasNumber(text, Long.parseLong(word)) : text.contains(word));
+        return words.stream()
+                .allMatch(word ->
+                        NUMBER.matcher(word).matches() ? hasNumber(text, Long.parseLong(word)) : text.contains(word));
     }
 
     /** A number is not found inside another one, but inside a range, such as that of VLANs. */
     private static boolean hasNumber(String text, long number) {
-        return RANGE.matcher(text).results().anyMatch(range -> Long.parseLong(range.group(1)) <= number
-                && number <= Long.parseLong(Objects.requireNonNullElse(range.group(2), range.group(1))));
+        return RANGE.matcher(text)
+                .results()
+                .anyMatch(range -> Long.parseLong(range.group(1)) <= number
+                        && number <= Long.parseLong(Objects.requireNonNullElse(range.group(2), range.group(1))));
     }
 
     private static String text(TargetId target, RowQuestion.Row row) {
-        Stream<String> keys = Path.parse(row.path()).elements().stream().flatMap(element -> element.keys().values().stream());
+        Stream<String> keys =
+                Path.parse(row.path()).elements().stream().flatMap(element -> element.keys().values().stream());
         return Stream.concat(keys, row.values().values().stream())
                 .collect(Collectors.joining(" ", target.value() + " ", ""))
                 .toLowerCase(Locale.ROOT);

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.engine.schema.SchemaNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Maps;
@@ -12,6 +11,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.OptionalRestriction;
 import dev.trimtab.model.Path;
@@ -343,7 +343,11 @@ public final class DevicePreview {
                 .flatMap(path -> Nodes.at(plan.to(), path).stream())
                 .filter(list -> list.instance().schema().kind() == SchemaNode.Kind.LEAF_LIST)
                 .map(list -> tell(
-                        new PreviewLine('!', list.instance().path(), UNSAID, value(JsonWriter.text(list.instance().schema(), list.node()))),
+                        new PreviewLine(
+                                '!',
+                                list.instance().path(),
+                                UNSAID,
+                                value(JsonWriter.text(list.instance().schema(), list.node()))),
                         (_, values) -> " is not shown by the device, so it is written whole: " + values));
     }
 

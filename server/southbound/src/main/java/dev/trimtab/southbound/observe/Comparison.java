@@ -169,7 +169,10 @@ public final class Comparison {
             return Nodes.isDefault(at.schema(), node.node()) ? Stream.empty() : Stream.of(node);
         }
         return node.node() instanceof DataContainerNode
-                ? Nodes.below(earlier, at).stream().filter(child -> !Nodes.isNeededByParent(child.instance().schema())).flatMap(child -> leftovers(earlier, child))
+                ? Nodes.below(earlier, at).stream()
+                        .filter(child ->
+                                !Nodes.isNeededByParent(child.instance().schema()))
+                        .flatMap(child -> leftovers(earlier, child))
                 : Stream.empty();
     }
 }

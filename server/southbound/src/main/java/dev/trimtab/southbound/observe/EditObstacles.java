@@ -55,7 +55,8 @@ public record EditObstacles(TargetSnapshot present, TargetSnapshot device, List<
     public List<Obstacle> absentLists(Predicate<Operation> isJudged) {
         return edits.stream()
                 .filter(edit -> edit.operation() instanceof Operation.Values && isJudged.test(edit.operation()))
-                .filter(edit -> device.read(edit.at().id()).isEmpty() && present.read(edit.at().id()).isEmpty())
+                .filter(edit -> device.read(edit.at().id()).isEmpty()
+                        && present.read(edit.at().id()).isEmpty())
                 .map(edit -> {
                     String summary = "the entry has no " + edit.at().schema().name() + " yet";
                     return new Obstacle(edit.operation(), edit.at().path(), summary, summary);

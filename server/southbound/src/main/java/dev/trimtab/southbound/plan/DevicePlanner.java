@@ -2,7 +2,6 @@ package dev.trimtab.southbound.plan;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.southbound.records.Overwritten;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.command.TargetChange;
@@ -29,6 +28,7 @@ import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.DeliveryState;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.ManagementPolicy;
+import dev.trimtab.southbound.records.Overwritten;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +149,10 @@ public record DevicePlanner(DeliveryState state, DeviceReads reads, long term) {
     private List<Edit> corrected(List<Edit> drift, Goal goal, Plan plan) {
         return withRepairs(drift, goal, plan).stream()
                 .filter(edit -> edit instanceof Edit.Put ? plan.sets(edit.path()) : plan.deletes(edit.path()))
-                .filter(edit -> edit instanceof Edit.Put || plan.restoration().restored().stream().noneMatch(back -> back.kind() == Overwritten.Kind.VALUE && Nodes.isWithin(back.path(), edit.path())))
+                .filter(edit -> edit instanceof Edit.Put
+                        || plan.restoration().restored().stream()
+                                .noneMatch(back -> back.kind() == Overwritten.Kind.VALUE
+                                        && Nodes.isWithin(back.path(), edit.path())))
                 .filter(edit -> !(plan.restoration().drifted().contains(edit.path())
                         && Nodes.json(plan.to(), edit.path())
                                 .filter(json -> edit instanceof Edit.Put put && json.equals(put.json()))

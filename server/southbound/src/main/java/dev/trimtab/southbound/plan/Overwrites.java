@@ -114,7 +114,8 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, DeliveryState s
                     // A waiting undo may have given a node of ours its earlier value back.
                     boolean isChanged = changed.before().read(at.id()).isPresent();
                     boolean isOurs = earlier.stream()
-                            .anyMatch(one -> isChanged ? one.read(at.id()).isPresent() : ChangedNodes.agree(one, shown, at));
+                            .anyMatch(one ->
+                                    isChanged ? one.read(at.id()).isPresent() : ChangedNodes.agree(one, shown, at));
                     if (!isOurs
                             && !Nodes.isDefault(at.schema(), shown.read(at.id()).orElseThrow())) {
                         ChangedNodes.describe(shown, at, cause, nodes);

@@ -168,7 +168,9 @@ public record Plan(
                             Nodes.at(to(), node.path()).stream()
                                     .anyMatch(wanted -> !Nodes.isEntity(wanted.instance()) || creates(node.path()));
                         case UNKNOWN ->
-                            !node.text().equals(Overwritten.NO_VALUE) && !next.equals(Optional.of(node.text())) && reaches(node, next.isEmpty());
+                            !node.text().equals(Overwritten.NO_VALUE)
+                                    && !next.equals(Optional.of(node.text()))
+                                    && reaches(node, next.isEmpty());
                         case ORDER -> new PlannedOrder(this, node).overwritesDrift();
                         case ENTRY -> false;
                     };

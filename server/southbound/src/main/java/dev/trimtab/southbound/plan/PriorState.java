@@ -139,7 +139,9 @@ public final class PriorState {
                 .filter(one -> one.getValue().cover() == Cover.NOTHING)
                 .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream()
                         .filter(found -> found.instance().schema().kind() != SchemaNode.Kind.LEAF
-                                || sent.stream().anyMatch(then -> covers(then, one.getKey(), one.getValue()) && !Nodes.isIn(then, found))))
+                                || sent.stream()
+                                        .anyMatch(then -> covers(then, one.getKey(), one.getValue())
+                                                && !Nodes.isIn(then, found))))
                 .sorted(Comparator.comparingInt(
                         saved -> saved.instance().path().elements().size()))
                 .toList();

@@ -330,7 +330,9 @@ public final class Replay {
                             node.text(),
                             node.cause())
                     : node);
-            present.filter(_ -> !isBatch).ifPresent(tree -> restores.replaceAll((_, node) -> new ReturningNodes(state, reads, intended).withEditsOfOthers(node, change, overwrites.get().changed(), tree)));
+            present.filter(_ -> !isBatch)
+                    .ifPresent(tree -> restores.replaceAll((_, node) -> new ReturningNodes(state, reads, intended)
+                            .withEditsOfOthers(node, change, overwrites.get().changed(), tree)));
             present.ifPresent(tree -> saveRestored(change, new RestoreOverwrites(tree, from, intended, state, reads)));
         }
         if (!merged.paths().isEmpty()) {

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -18,7 +16,9 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.DeliveryState;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.List;
@@ -110,7 +110,10 @@ final class ReturningNodes {
                 || reads.hashed(state.policy()).contains(at)
                 || present.isUnreadable(node.path())
                 || state.history().undoesDifference(undo)
-                || state.history().undoneBy(undo).filter(undone -> undone.lineage().isUndo()).isPresent()) {
+                || state.history()
+                        .undoneBy(undo)
+                        .filter(undone -> undone.lineage().isUndo())
+                        .isPresent()) {
             return node;
         }
         List<Object> saved = LeafLists.values(schema, TreeEdits.decode(intended.model(), at, node.text()));
@@ -122,7 +125,8 @@ final class ReturningNodes {
                 LeafLists.values(schema, present.tree().readNode(at.id()).orElse(null)));
         return values.isEmpty()
                 ? new Node(node.path(), Kind.ABSENT, "", node.cause())
-                : new Node(node.path(), Kind.VALUE, JsonWriter.text(schema, LeafLists.node(schema, values)), node.cause());
+                : new Node(
+                        node.path(), Kind.VALUE, JsonWriter.text(schema, LeafLists.node(schema, values)), node.cause());
     }
 
     /** A leaf-list that returns gets the values that services have added meanwhile. */

@@ -2,9 +2,9 @@ package dev.trimtab.southbound.check;
 
 import static dev.trimtab.southbound.check.Judge.require;
 
-import java.util.stream.Stream;
 import dev.trimtab.southbound.driver.PreviewLine.Kind;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules for what a step does to the device. */
 record WriteRules(Round round, Promise promise) {
@@ -69,7 +69,9 @@ record WriteRules(Round round, Promise promise) {
             wanted.nodes().stream()
                     .filter(inner -> Values.isWithin(inner, node))
                     .forEach(inner -> require(
-                            has.has(inner) || Stream.of(Kind.NOTHING, Kind.VALUE, Kind.UNCHANGED).anyMatch(after -> isSaid(inner, after)),
+                            has.has(inner)
+                                    || Stream.of(Kind.NOTHING, Kind.VALUE, Kind.UNCHANGED)
+                                            .anyMatch(after -> isSaid(inner, after)),
                             "2 a part of an entry is created",
                             inner));
         }

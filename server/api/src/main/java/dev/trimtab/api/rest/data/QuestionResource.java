@@ -2,7 +2,6 @@ package dev.trimtab.api.rest.data;
 
 import static dev.trimtab.api.rest.http.Dtos.each;
 
-import dev.trimtab.queries.list.RowSearch;
 import com.google.common.collect.AbstractSequentialIterator;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
@@ -18,6 +17,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.list.AnswerPage;
 import dev.trimtab.queries.list.Inquiry;
 import dev.trimtab.queries.list.RowQuestion;
+import dev.trimtab.queries.list.RowSearch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.trimtab.core.port.alarm;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Collects the findings of one check. Each of its alarms that it neither raises nor keeps is cleared. */

@@ -159,7 +159,8 @@ record HealthChecks(Kernel kernel, Subjects subjects) {
         return subjects.orders
                 .find(rollout)
                 .filter(order -> order.watchOrNone().verify() != null
-                        || (order.policy() != null && new Policy(order.policy()).health().isPresent()))
+                        || (order.policy() != null
+                                && new Policy(order.policy()).health().isPresent()))
                 .isPresent();
     }
 

@@ -95,7 +95,8 @@ final class LossAlarms implements AlarmSource {
     private void followSystem() {
         table.removeIf(row -> kernel.targets().settings(new TargetId(row.id())).isEmpty());
         losing.removeIf(target -> kernel.targets().settings(target).isEmpty());
-        byModel.keySet().removeIf(model -> kernel.targets().ofModel(model.id().name()).isEmpty());
+        byModel.keySet()
+                .removeIf(model -> kernel.targets().ofModel(model.id().name()).isEmpty());
         byModel.replaceAll((model, earlier) -> {
             Losses.Lists now = lists(model);
             lastChange = now.paths().equals(earlier.paths()) ? lastChange : 0;
@@ -118,7 +119,8 @@ final class LossAlarms implements AlarmSource {
         Losses.Lists lists = byModel.computeIfAbsent(view.model(), this::lists);
         boolean isKnown = lists.paths().isEmpty() || (view.reported().isPresent() && backends.reaches(target));
         if (isKnown) {
-            losses = losses.after(view, lists, backends.isStreaming(target), kernel.clock().instant());
+            losses = losses.after(
+                    view, lists, backends.isStreaming(target), kernel.clock().instant());
         }
         if (!losses.equals(stored)) {
             table.put(target.value(), losses);

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.queries.list.NaturalOrder;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.queries.list.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,7 +28,8 @@ final class Planner {
 
     static Rollout plan(Rollout rollout, Subject subject, List<Policy.WaveRule> rules) {
         Set<Member> left = subject.members().stream()
-                .sorted(Comparator.<Member, Boolean>comparing(member -> member.skip().isPresent() || member.hasChange())
+                .sorted(Comparator.<Member, Boolean>comparing(
+                                member -> member.skip().isPresent() || member.hasChange())
                         .thenComparing(Member::name, subject.hasGivenOrder() ? (_, _) -> 0 : NaturalOrder::compare))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (left.stream().mapToLong(member -> member.name().length()).sum() > NAME_CHARS_MAX) {
@@ -53,7 +54,8 @@ final class Planner {
 
     private static Rollout.Wave wave(String name, Collection<Member> members) {
         return new Rollout.Wave(
-                name, members.stream().map(Member::name).sorted(NaturalOrder::compare).toList());
+                name,
+                members.stream().map(Member::name).sorted(NaturalOrder::compare).toList());
     }
 
     static FailureException refusal(String reason) {

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.rollouts;
 
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.core.port.alarm.AlarmId;
-import java.time.Instant;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -18,6 +17,7 @@ import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,7 +40,8 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
     private static final AlarmType NOT_RECOVERED = new AlarmType(
             "not-recovered",
             "It worked before a change that is undone. Repair it, or close this alarm. It clears after a week.");
-    static final Set<String> NAMES = Set.of(STALLED.name(), WENT_BACK.name(), NOT_RECOVERED.name(), LossAlarms.LOST.name());
+    static final Set<String> NAMES =
+            Set.of(STALLED.name(), WENT_BACK.name(), NOT_RECOVERED.name(), LossAlarms.LOST.name());
     private static final int BROKEN_MAX = 20;
 
     /** In the memo of a step that waits for a hold, a window or the soak time. */
@@ -75,7 +76,8 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                         instance,
                         BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
         newest.values()
-                .forEach(instance -> finding(new Progress(instance)).ifPresent(finding -> raise(finding, instance, findings)));
+                .forEach(instance ->
+                        finding(new Progress(instance)).ifPresent(finding -> raise(finding, instance, findings)));
         unrecovered()
                 .forEach(result -> result.stillBroken().stream()
                         .filter(one ->
@@ -149,7 +151,9 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
                         .filter(ended ->
                                 !progress.isCancelled() && clock.instant().isBefore(ended.plus(REMEMBERED)))
                         .filter(_ -> !hasLostItsTarget(progress))
-                        .map(_ -> ofLoss(progress).orElseGet(() -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why)));
+                        .map(_ -> ofLoss(progress)
+                                .orElseGet(
+                                        () -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why)));
             case RUNNING, GOING_BACK ->
                 unplannedWait(instance)
                         .map(what -> finding(progress, STALLED, Severity.MINOR, "waits for " + what)
@@ -164,9 +168,11 @@ record RolloutAlarms(Workflows workflows, Targets targets, Verifications verific
         return progress.rollout()
                 .flatMap(verifications::of)
                 .flatMap(result -> result.firstLoss()
-                        .filter(lost -> targets.settings(new TargetId(lost.target())).isPresent())
+                        .filter(lost ->
+                                targets.settings(new TargetId(lost.target())).isPresent())
                         .map(lost -> new Finding(
-                                        WENT_BACK.at(Resource.of(new TargetId(lost.target()), Path.parse(lost.path())), id),
+                                        WENT_BACK.at(
+                                                Resource.of(new TargetId(lost.target()), Path.parse(lost.path())), id),
                                         Severity.MINOR,
                                         result.story(lost))
                                 .mendedAt("/rollouts/" + id)));

@@ -1,22 +1,22 @@
 package dev.trimtab.feature.rollouts;
 
-import dev.trimtab.core.authz.Action;
-import dev.trimtab.feature.rollouts.health.HealthReport;
-import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
+import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.feature.rollouts.health.HealthReport;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.control.Backends;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
@@ -127,7 +127,8 @@ public final class RolloutsFeature implements Feature {
         routes.answer(RolloutsApi.GET_VERIFICATION, rollouts::verification);
         routes.answer(RolloutsApi.LIST_LOSSES, call -> {
             TargetId target = ModelRequest.target(call.param("target"));
-            return HealthReport.losses(orders.kernel().reads().read(call.principal(), Action.READ, target), losses.at(target));
+            return HealthReport.losses(
+                    orders.kernel().reads().read(call.principal(), Action.READ, target), losses.at(target));
         });
         routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);

@@ -1,15 +1,15 @@
 package dev.trimtab.feature.alarms.list;
 
-import java.util.function.Function;
-import java.util.Optional;
-import java.time.Instant;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.model.TargetId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What one check of a source has found. For one thread. */

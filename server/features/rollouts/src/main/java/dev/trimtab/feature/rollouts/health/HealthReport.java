@@ -1,11 +1,10 @@
 package dev.trimtab.feature.rollouts.health;
 
-import java.util.Objects;
-import dev.trimtab.contract.rollouts.LossDto;
-import dev.trimtab.contract.rollouts.LossesDto;
 import com.google.common.collect.Maps;
 import com.google.common.math.IntMath;
 import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.contract.rollouts.LossDto;
+import dev.trimtab.contract.rollouts.LossesDto;
 import dev.trimtab.contract.rollouts.VerificationDto;
 import dev.trimtab.contract.rollouts.VerifiedDifferenceDto;
 import dev.trimtab.contract.rollouts.VerifiedEntryDto;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -176,14 +176,18 @@ public final class HealthReport {
 
     /** The lost entries of a target that its reader sees. */
     public static LossesDto losses(VisibleTarget target, Losses losses) {
-        var seen = new Losses(Map.copyOf(Maps.filterKeys(losses.entries(), path -> target.visibility().seesAllOf(Path.parse(path)))));
-        return new LossesDto(seen.entries().size() - seen.lost().size(), new TreeMap<>(seen.lost()).entrySet().stream()
-                .map(one -> new LossDto(
-                        one.getValue().title(),
-                        one.getKey(),
-                        Objects.requireNonNull(one.getValue().state()),
-                        Objects.requireNonNull(one.getValue().since())))
-                .toList());
+        var seen = new Losses(Map.copyOf(
+                Maps.filterKeys(losses.entries(), path -> target.visibility().seesAllOf(Path.parse(path)))));
+        return new LossesDto(
+                seen.entries().size() - seen.lost().size(),
+                new TreeMap<>(seen.lost())
+                        .entrySet().stream()
+                                .map(one -> new LossDto(
+                                        one.getValue().title(),
+                                        one.getKey(),
+                                        Objects.requireNonNull(one.getValue().state()),
+                                        Objects.requireNonNull(one.getValue().since())))
+                                .toList());
     }
 
     /** Returns no report to a reader who sees none of the targets. */
@@ -223,7 +227,8 @@ public final class HealthReport {
                                 result.isCut() || hidesLoss,
                                 unwatched(result.gaps()))
                         .withSummary(result.differences().stream()
-                                .filter(one -> one.verdict().counts() && sees(one.target(), one.kind(), one.source(), one.path()))
+                                .filter(one -> one.verdict().counts()
+                                        && sees(one.target(), one.kind(), one.source(), one.path()))
                                 .findFirst()
                                 .map(result::story)
                                 .orElse(null))

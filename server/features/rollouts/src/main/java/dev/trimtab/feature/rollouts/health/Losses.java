@@ -1,13 +1,13 @@
 package dev.trimtab.feature.rollouts.health;
 
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.core.read.VisibleTarget;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.model.Path;
@@ -75,7 +75,9 @@ public record Losses(Map<String, Known> entries) {
             Map<String, Item> items = list.items(view, Flaps.NONE);
             Item absent = isComplete && reports(view, list) ? Comparison.GONE : Snapshot.NO_DATA;
             entries.forEach((path, known) -> {
-                if (Changes.covers(list.node, Path.parse(path)) && Path.parse(path).elements().size() == list.node.elements().size()) {
+                if (Changes.covers(list.node, Path.parse(path))
+                        && Path.parse(path).elements().size()
+                                == list.node.elements().size()) {
                     judged(known, items.getOrDefault(path, absent), now).ifPresent(one -> next.put(path, one));
                 }
             });
@@ -85,7 +87,9 @@ public record Losses(Map<String, Known> entries) {
                 }
             });
         }
-        next.entrySet().removeIf(one -> one.getValue().since() != null && isGivenUp(Path.parse(one.getKey()), one.getValue(), view.snapshot()));
+        next.entrySet()
+                .removeIf(one -> one.getValue().since() != null
+                        && isGivenUp(Path.parse(one.getKey()), one.getValue(), view.snapshot()));
         return new Losses(next);
     }
 
@@ -115,7 +119,8 @@ public record Losses(Map<String, Known> entries) {
                 .findFirst()
                 .orElse(Path.ROOT);
         String anchor = Stream.concat(
-                        Stream.of(configured.toString()), Stream.ofNullable(entries.get(path)).map(Known::anchor))
+                        Stream.of(configured.toString()),
+                        Stream.ofNullable(entries.get(path)).map(Known::anchor))
                 .max(Comparator.comparingInt(String::length))
                 .orElseThrow();
         return new Known(title, anchor, null, null);
@@ -126,7 +131,9 @@ public record Losses(Map<String, Known> entries) {
         Path anchor = Path.parse(known.anchor());
         Optional<Path> port = Changes.portOfMember(entry);
         boolean hasLeftLag = port.filter(one -> has(configuration, one.child("config"))
-                        && !has(configuration, one.child("ethernet").child("config").child("aggregate-id")))
+                        && !has(
+                                configuration,
+                                one.child("ethernet").child("config").child("aggregate-id")))
                 .isPresent();
         return (!anchor.isRoot() && !has(configuration, anchor))
                 || hasLeftLag
@@ -138,7 +145,8 @@ public record Losses(Map<String, Known> entries) {
     }
 
     private static boolean has(TargetSnapshot configuration, Path node) {
-        return Nodes.isKnown(configuration.model(), node) && !Nodes.at(configuration, node).isEmpty();
+        return Nodes.isKnown(configuration.model(), node)
+                && !Nodes.at(configuration, node).isEmpty();
     }
 
     private static Stream<Path> around(Path node) {
@@ -151,7 +159,8 @@ public record Losses(Map<String, Known> entries) {
     }
 
     public Losses withoutLostBefore(Instant time) {
-        return new Losses(new TreeMap<>(Maps.filterValues(entries, known -> known.since() == null || known.since().isAfter(time))));
+        return new Losses(new TreeMap<>(Maps.filterValues(
+                entries, known -> known.since() == null || known.since().isAfter(time))));
     }
 
     /** Counts the lost entries of each list. It names none, since not each reader of the target may know them. */

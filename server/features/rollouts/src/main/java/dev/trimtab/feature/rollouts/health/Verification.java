@@ -1,18 +1,18 @@
 package dev.trimtab.feature.rollouts.health;
 
-import dev.trimtab.model.Path;
-import java.util.Optional;
 import dev.trimtab.api.rest.overview.ListHealth.Tone;
 import dev.trimtab.feature.rollouts.health.Snapshot.Check;
 import dev.trimtab.feature.rollouts.health.Snapshot.Gap;
 import dev.trimtab.feature.rollouts.health.Snapshot.Item;
 import dev.trimtab.feature.rollouts.health.Snapshot.Kind;
+import dev.trimtab.model.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -169,10 +169,17 @@ public record Verification(
         String thing = name(lost);
         String state = lost.after().split(":", 2)[0];
         String event = switch (lost.kind()) {
-            case LOGIN -> (lost.check().equals(HealthGate.WRITE) ? "The right to write" : "The login") + " at " + thing + " was lost";
-            case FAULTS -> (lost.source().isEmpty() ? lost.title() : "A compliance rule") + " failed the check at " + thing;
+            case LOGIN ->
+                (lost.check().equals(HealthGate.WRITE) ? "The right to write" : "The login") + " at " + thing
+                        + " was lost";
+            case FAULTS ->
+                (lost.source().isEmpty() ? lost.title() : "A compliance rule") + " failed the check at " + thing;
             case ALARM_LIST -> "The alarms could not be checked";
-            case ENTRIES, ROAMING, PREFIXES -> thing + (state.equals("down") ? " went down" : " changed from \"" + lost.before() + "\" to \"" + state + "\"");
+            case ENTRIES, ROAMING, PREFIXES ->
+                thing
+                        + (state.equals("down")
+                                ? " went down"
+                                : " changed from \"" + lost.before() + "\" to \"" + state + "\"");
         };
         String recovery = switch (lost.kind()) {
             case ENTRIES, ROAMING -> "it is " + lost.afterUndo() + " again";
