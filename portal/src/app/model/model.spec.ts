@@ -81,6 +81,7 @@ describe('a text', () => {
     assert.equal(shown('200000000', leaf({ 'x-yang-units': 'bits per second' })), '200 Mbit/s');
     assert.equal(shown('1234567', leaf({ 'x-yang-units': 'bits per second' })), '1.234567 Mbit/s');
     assert.equal(shown(5, leaf({ 'x-yang-units': 'seconds' })), '5 seconds');
+    assert.equal(shown(311243, leaf({ 'x-yang-units': 'seconds', readOnly: true })), '86 hours');
     assert.equal(shown([null], { type: 'array', items: { type: 'null' } }), 'Yes');
   });
 });

@@ -208,6 +208,7 @@ export function unscaled(text: string, schema: Schema): string {
 /** 200000000 "bits per second" is 200 Mbit/s. Three digits of a measurement are enough; a setting keeps all that a number can hold. */
 function withUnit(text: string, unit = '', isMeasured = false): string {
   const [, short, isScaled] = SHORT.find(([pattern]) => pattern.test(unit)) ?? [undefined, unit, false];
+  if (isMeasured && unit === 'seconds' && /^\d{5,20}$/.test(text)) return `${Math.round(Number(text) / 3600).toLocaleString('en')} hours`;
   if (!isScaled || !/^\d{1,20}$/.test(text)) return `${text} ${short}`.trim();
   const isRounded = isMeasured || text.length > 15;
   return (isRounded && !isMeasured ? 'about ' : '') + scaled(Number(Number(text).toPrecision(isRounded ? 3 : 15))).join(' ') + short;

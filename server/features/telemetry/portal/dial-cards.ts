@@ -62,7 +62,7 @@ export class DialCards {
       const path = parsePath(dial.path);
       const field = this.fields().find(({ key }) => key === keyBelow(this.path(), path));
       return { dial, field, name: titleOf(path.at(-1)!.name, field?.schema) };
-    }),
+    }).filter(({ field }) => field?.schema['x-hint']?.graph !== false),
   );
   protected readonly unmeasured = computed(() =>
     this.fields()
