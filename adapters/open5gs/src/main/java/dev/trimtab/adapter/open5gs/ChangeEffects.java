@@ -32,7 +32,8 @@ record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes)
         for (ObjectChange change : changes) {
             if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
                     && Open5gsClient.isSubscriber(before)
-                    && !relocated.contains(before.key())) {
+                    && !relocated.contains(before.key())
+                    && !owners.isOfOthers(target, before.system(), before.key().name())) {
                 effects.add(effect(before, "deletes the subscriber %s"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
                     && Subscriber.of(after.body()).sessions().size()

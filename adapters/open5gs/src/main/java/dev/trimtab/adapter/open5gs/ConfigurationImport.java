@@ -156,7 +156,7 @@ final class ConfigurationImport {
                 sites.getOrDefault(key.endpoint(), List.of()).forEach(site -> site.remove(key.endpoint(), key.name()));
                 leaveOut(
                         "subscriber " + key.name(),
-                        "the database no longer has it, so its device leaves its groups; the card stays");
+                        "the database no longer has it, or has it for another target, so its device leaves its groups; the card stays");
             }
         }
         undescribed.forEach(this::take);

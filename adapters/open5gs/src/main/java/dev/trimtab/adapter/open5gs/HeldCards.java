@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,12 +25,18 @@ final class HeldCards {
     }
 
     /** Adds the target of each subscriber that a database has accepted to the database's report. */
-    static void report(ClientContext context, URI database, ObjectNode report) {
+    static void report(Open5gsClient.Shared shared, URI database, ObjectNode report) {
         ObjectNode holders = report.putObject(HOLDERS);
-        context.accepted(Subscriber.KIND, database)
+        ClientContext context = shared.context();
+        Stream.concat(shared.owners().aliases(database), Stream.of(database)).forEach(address -> context.accepted(Subscriber.KIND, address)
                 .keySet()
-                .forEach(imsi -> context.owner(Subscriber.key(database, imsi))
-                        .ifPresent(target -> holders.put(imsi, target.value())));
+                .forEach(imsi -> context.owner(Subscriber.key(address, imsi))
+                        .ifPresent(target -> holders.put(imsi, target.value()))));
+    }
+
+    /** Whether a database's report says that another target holds a card. */
+    static boolean isOfOthers(JsonNode report, TargetId target, String imsi) {
+        return !report.path(HOLDERS).path(imsi).asText(target.value()).equals(target.value());
     }
 
     /** Adds the labels to a target's state, which has an entry for each site with a core. */

@@ -146,11 +146,11 @@ final class Open5gsTranslation implements Translation {
 
     @Override
     public ObjectNode state(ConfigNode configuration, Map<URI, JsonNode> reports) {
-        return SiteState.of(configuration, reports);
+        return SiteState.of(configuration, reports, (_, _) -> false);
     }
 
     @Override
     public ObjectNode state(TargetId id, ConfigNode configuration, Map<URI, JsonNode> reports) {
-        return HeldCards.addTo(state(configuration, reports), id, configuration, reports);
+        return HeldCards.addTo(SiteState.of(configuration, reports, (report, imsi) -> HeldCards.isOfOthers(report, id, imsi)), id, configuration, reports);
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -48,8 +49,13 @@ final class SiteState {
         });
     }
 
-    /** @param reports by database, as {@link MetricsServers#poll} makes them */
-    static ObjectNode of(ConfigNode configuration, Map<URI, JsonNode> reports) {
+    /**
+     * Makes the state of all sites.
+     *
+     * @param reports by database, as {@link MetricsServers#poll} makes them
+     * @param isOfOthers tells by a report whether another target holds an IMSI. Its session is not shown
+     */
+    static ObjectNode of(ConfigNode configuration, Map<URI, JsonNode> reports, BiPredicate<JsonNode, String> isOfOthers) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         for (ConfigNode site : configuration.list(Core.SITES, "site-id")) {
             Core.find(site).ifPresent(core -> {
@@ -62,7 +68,7 @@ final class SiteState {
                                     core,
                                     reports.getOrDefault(core.addresses().getFirst(), MissingNode.getInstance()),
                                     state)
-                            .add(configuration);
+                            .add(configuration, isOfOthers);
                 }
             });
         }
@@ -74,11 +80,14 @@ final class SiteState {
         return !registrars.isEmpty() && registrars.stream().allMatch(answer -> answer.has("devices"));
     }
 
-    private void add(ConfigNode configuration) {
+    private void add(ConfigNode configuration, BiPredicate<JsonNode, String> isOfOthers) {
         Map<String, String> imsis = new HashMap<>();
         Supplier<Set<String>> inUse = Suppliers.memoize(this::cardsInUse);
         for (ConfigNode card : site.entries("sim-card", "sim-id")) {
             String imsi = card.optionalText("imsi").orElse("");
+            if (isOfOthers.test(report, imsi)) {
+                continue;
+            }
             imsis.put(card.key("sim-id"), imsi);
             // A report may be older than the change that gives a card its service back.
             boolean isUnserved = report.path(RunningSessions.UNSERVED).has(imsi)
