@@ -122,6 +122,20 @@ it("edits one cell on a switch's own page, and only the ticked rows of many", as
   await page.getByRole('heading', { name: '3 changes, not committed yet' }).waitFor();
 });
 
+it('leaves an observed switch out, and says so before the edit', async test => {
+  const path = '/system/targets/target[name=edge-3]/connection';
+  await system('update', [[path, { address: '127.0.0.1:1', insecure: true, 'observe-only': true }]]);
+  test.after(() => system('delete', [[path]]));
+  const [page] = await fromStart();
+
+  await page.getByLabel('Tick all').check();
+  await button(page, 'MTU').click();
+
+  await page.getByText('Left out: edge-3. Trimtab only observes it.').waitFor();
+  await button(page, 'Set it in 22 interfaces').waitFor();
+  await look(portal, page, 'grid observed');
+});
+
 it('gives another model its own grid, and none for a list that it lacks', async test => {
   const text =
     'module spine { namespace urn:spine; prefix s; container interfaces { list interface { key name; leaf name { type string; } leaf speed { type uint16; } } } }';

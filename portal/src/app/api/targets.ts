@@ -7,6 +7,9 @@ import { Http } from './http';
 import { Problem } from './problem';
 import { QueryOf, url } from './url';
 
+/** A selector has at most 4,096 characters. */
+const NAMES_IN_A_SELECTOR = 60;
+
 /** What the server observes of a target's backend. */
 export type State = components['schemas']['TargetState'];
 export type Sync = Exclude<State['sync'], undefined>;
@@ -55,6 +58,13 @@ export class Targets {
       if (Problem.from(error).status !== 404) throw error;
       return { entries: [], count: 0, next: '', loading: [] };
     }
+  }
+
+  /** Those of some targets that Trimtab only observes. */
+  async observedAmong(names: string[]): Promise<string[]> {
+    const selectors = Map.groupBy(new Set(names), (_, index) => Math.floor(index / NAMES_IN_A_SELECTOR));
+    const pages = await Promise.all([...selectors.values()].map(some => this.select({ selector: `trimtab/name in (${some.join()})`, limit: some.length })));
+    return pages.flatMap(({ entries }) => entries.filter(({ state }) => state?.['observe-only']).map(({ name }) => name));
   }
 
   /** All that match, without their details. */

@@ -15,7 +15,9 @@ import {
 import { Router } from '@angular/router';
 import { Field, valueAt } from '../model/fields';
 import { GridColumns, GridRow, hasSequenceNumbers, nameOfRow, numberBefore } from '../model/grid';
-import { inSentence, pluralOf, titleOf } from '../model/names';
+import { inSentence, pluralOf, someNames, titleOf } from '../model/names';
+import { BY_NAME } from '../model/review';
+import { Targets } from '../api/targets';
 import { formatPath, Path } from '../model/path';
 import { portCell } from '../model/ports';
 import { isState, Schema } from '../model/schema';
@@ -35,6 +37,8 @@ const NO_TICKS: Ticks = { isAll: false, exceptions: [] };
 /** An open form. It stands below the row that has opened it, or else above the table. */
 interface Editor {
   entries: GridRow[];
+  /** The targets whose rows are left out. */
+  observed: string[];
   row?: string;
   inserts?: boolean;
   field?: string;
@@ -50,6 +54,7 @@ interface Editor {
 })
 export class EntryGrid {
   protected readonly router = inject(Router);
+  private readonly targets = inject(Targets);
   readonly schema = input.required<Schema>();
   /** The name of the list's node. */
   readonly name = input.required<string>();
@@ -108,6 +113,7 @@ export class EntryGrid {
   );
   protected readonly hasNeighbours = computed(() => this.lines().some(({ id }) => this.neighbours()?.has(id)));
   protected readonly isTicked = isTicked;
+  protected readonly someNames = someNames;
 
   constructor() {
     const host = inject<ElementRef<HTMLElement>>(ElementRef).nativeElement;
@@ -131,9 +137,9 @@ export class EntryGrid {
     this.editor.set(undefined);
   }
 
-  protected editCell(row: GridRow, field: Field): void {
+  protected editCell(row: GridRow, field: Field): Promise<boolean> {
     const value = field.schema['x-yang-kind'] === 'leaf' ? valueAt(row.entry, field.key) : undefined;
-    this.editor.set({ entries: [row], row: idOf(row), field: field.key, value });
+    return this.open({ row: idOf(row), field: field.key, value }, () => Promise.resolve([row]));
   }
 
   protected editTicked(how: Pick<Editor, 'field' | 'inserts'>): Promise<boolean> {
@@ -151,11 +157,13 @@ export class EntryGrid {
     );
   }
 
-  private open(how: Omit<Editor, 'entries'>, find: () => Promise<GridRow[]>): Promise<boolean> {
+  private open(how: Omit<Editor, 'entries' | 'observed'>, find: () => Promise<GridRow[]>): Promise<boolean> {
     const [question, ticks] = [this.question(), this.ticks()];
     return this.attempt.run(async () => {
-      const entries = await find();
-      if (question === this.question() && ticks === this.ticks()) this.editor.set(entries.length ? { ...how, entries } : undefined);
+      const found = await find();
+      const observed = this.hasTargets() ? await this.targets.observedAmong(found.map(({ target }) => target)) : [];
+      const entries = found.filter(({ target }) => !observed.includes(target)).sort((a, b) => BY_NAME.compare(a.target, b.target));
+      if (question === this.question() && ticks === this.ticks()) this.editor.set(found.length ? { ...how, entries, observed } : undefined);
     });
   }
 }
