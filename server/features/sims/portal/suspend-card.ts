@@ -44,7 +44,8 @@ import { isWithdrawn, standingOf } from './standing';
         @if (mayLast()) {
           <p>
             The core has not reported the end of its session. You can end it at the base station. Trimtab can end it only at SD-Core, and
-            needs the AMF endpoint of the site's <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a> for that.
+            needs the AMF endpoint of the site's <a [routerLink]="['/targets', target()]" [queryParams]="{ path: core() }">5G core</a> for
+            that.
           </p>
         }
         @if (approval(); as id) {

@@ -58,11 +58,13 @@ export class DialCards {
   });
   private readonly fields = computed(() => (this.schema.hasValue() ? layout(this.schema.value()).parts.flatMap(part => part.fields) : []));
   protected readonly measured = computed(() =>
-    this.shown()?.map(dial => {
-      const path = parsePath(dial.path);
-      const field = this.fields().find(({ key }) => key === keyBelow(this.path(), path));
-      return { dial, field, name: titleOf(path.at(-1)!.name, field?.schema) };
-    }).filter(({ field }) => field?.schema['x-hint']?.graph !== false),
+    this.shown()
+      ?.map(dial => {
+        const path = parsePath(dial.path);
+        const field = this.fields().find(({ key }) => key === keyBelow(this.path(), path));
+        return { dial, field, name: titleOf(path.at(-1)!.name, field?.schema) };
+      })
+      .filter(({ field }) => field?.schema['x-hint']?.graph !== false),
   );
   protected readonly unmeasured = computed(() =>
     this.fields()

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports the labels by which a site and its devices get their usage. They come from the ledger, so no user can write them. See ADR 166. */
 final class HeldCards {
@@ -28,10 +28,11 @@ final class HeldCards {
     static void report(Open5gsClient.Shared shared, URI database, ObjectNode report) {
         ObjectNode holders = report.putObject(HOLDERS);
         ClientContext context = shared.context();
-        Stream.concat(shared.owners().aliases(database), Stream.of(database)).forEach(address -> context.accepted(Subscriber.KIND, address)
-                .keySet()
-                .forEach(imsi -> context.owner(Subscriber.key(address, imsi))
-                        .ifPresent(target -> holders.put(imsi, target.value()))));
+        Stream.concat(shared.owners().aliases(database), Stream.of(database))
+                .forEach(address -> context.accepted(Subscriber.KIND, address)
+                        .keySet()
+                        .forEach(imsi -> context.owner(Subscriber.key(address, imsi))
+                                .ifPresent(target -> holders.put(imsi, target.value()))));
     }
 
     /** Whether a database's report says that another target holds a card. */

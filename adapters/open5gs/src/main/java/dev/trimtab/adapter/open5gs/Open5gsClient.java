@@ -123,7 +123,8 @@ final class Open5gsClient implements SharedClient {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         if (targets.values().stream()
                 .flatMap(client -> client.connections().cores(database).stream())
-                .anyMatch(core -> HeldCards.isCounted(core) || (targets.size() > 1 && !core.metrics().isEmpty()))) {
+                .anyMatch(core -> HeldCards.isCounted(core)
+                        || (targets.size() > 1 && !core.metrics().isEmpty()))) {
             HeldCards.report(Objects.requireNonNull(shared), database, report);
         }
         targets.values().forEach(client -> metrics.poll(client.connections(), database, report));

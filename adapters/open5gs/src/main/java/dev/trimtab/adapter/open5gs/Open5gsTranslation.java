@@ -151,6 +151,10 @@ final class Open5gsTranslation implements Translation {
 
     @Override
     public ObjectNode state(TargetId id, ConfigNode configuration, Map<URI, JsonNode> reports) {
-        return HeldCards.addTo(SiteState.of(configuration, reports, (report, imsi) -> HeldCards.isOfOthers(report, id, imsi)), id, configuration, reports);
+        return HeldCards.addTo(
+                SiteState.of(configuration, reports, (report, imsi) -> HeldCards.isOfOthers(report, id, imsi)),
+                id,
+                configuration,
+                reports);
     }
 }

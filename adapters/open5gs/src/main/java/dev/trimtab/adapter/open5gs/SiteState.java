@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +55,8 @@ final class SiteState {
      * @param reports by database, as {@link MetricsServers#poll} makes them
      * @param isOfOthers tells by a report whether another target holds an IMSI. Its session is not shown
      */
-    static ObjectNode of(ConfigNode configuration, Map<URI, JsonNode> reports, BiPredicate<JsonNode, String> isOfOthers) {
+    static ObjectNode of(
+            ConfigNode configuration, Map<URI, JsonNode> reports, BiPredicate<JsonNode, String> isOfOthers) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         for (ConfigNode site : configuration.list(Core.SITES, "site-id")) {
             Core.find(site).ifPresent(core -> {

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, String core, Map<String, String> imsis) {
     private static final String NOT_MEASURED = "not-measured";
-    private static final String SILENT = "The usage exporter of this core does not answer Prometheus now. Its totals return when it does.";
+    private static final String SILENT =
+            "The usage exporter of this core does not answer Prometheus now. Its totals return when it does.";
 
     /** The exporter serves a day's final total for all of the next day, so a few samples a day find it. */
     private static final Duration STEP = Duration.ofHours(6);
@@ -43,8 +44,14 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
         String period = isLastMonth ? "period=\"last-month\"" : "period=\"this-month\"";
         JsonNode months = prometheus.query(server, "max by (date, zone) (" + missed(period) + ")");
         if (months.isEmpty()) {
-            boolean isSilent = !prometheus.query(server, "last_over_time(" + missed("period=\"this-month\"") + "[62d]) unless on (core) " + missed("period=\"this-month\"")).isEmpty();
-            return notMeasured(isSilent ? SILENT : "Prometheus has no totals of the month from the usage exporter of this core.");
+            boolean isSilent = !prometheus
+                    .query(
+                            server,
+                            "last_over_time(" + missed("period=\"this-month\"") + "[62d]) unless on (core) "
+                                    + missed("period=\"this-month\""))
+                    .isEmpty();
+            return notMeasured(
+                    isSilent ? SILENT : "Prometheus has no totals of the month from the usage exporter of this core.");
         }
         if (months.size() > 1) {
             return notMeasured("The usage exporters of this core differ in their time zone or month.");
