@@ -51,7 +51,7 @@ export async function showDialog(injector: Injector, data: Call): Promise<boolea
         <tt-problem [error]="error" />
       }
       @if (confirmation(); as text) {
-        <p role="alert">{{ text }}</p>
+        <p role="alert">{{ withoutToken(text) }}</p>
         <div class="row form-actions">
           <button type="button" class="button danger" [disabled]="attempt.isBusy()" (click)="save()">Confirm</button>
           <button #close type="button" class="button" [disabled]="attempt.isBusy()" (click)="dialog.close()">Cancel</button>
@@ -86,6 +86,8 @@ export class ActionDialog {
   protected readonly hasLists = this.document.layout.lists.length > 0;
   protected readonly asksFirst = [this.action.input, this.action.output].every(schema => schema.properties?.['confirmation']);
   protected readonly confirmation = signal<unknown>(undefined);
+  /** The token at the end is for the server. */
+  protected readonly withoutToken = (text: unknown) => String(text).replace(/ \[[0-9a-f]{12}]$/, '');
   protected readonly resultOf = resultOf;
   protected readonly attempt = new Attempt();
   protected readonly output = signal<Record<string, unknown> | undefined>(undefined);

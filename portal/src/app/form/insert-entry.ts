@@ -53,6 +53,8 @@ export class InsertEntry {
   readonly schema = input.required<Schema>();
   /** The sequence number that the form proposes, in a list that is ordered by those. */
   readonly number = input<number>();
+  /** Whether the person has asked for a place before the entry. */
+  readonly isBefore = input(false);
   readonly done = output();
   readonly cancelled = output();
 
@@ -87,6 +89,8 @@ export class InsertEntry {
       point: insert === 'before' || insert === 'after' ? formatPath(path) : undefined,
     }));
     const isAdded = await this.attempt.run(async () => {
+      const [typed, chosen] = [Number(keys['sequence-id']), Number(this.chosen())];
+      if (this.isBefore() && this.isNumbered() && typed >= chosen) throw Problem.local(`With ${typed}, it would not stand before ${chosen}. Choose a lower sequence ID.`);
       if (await addImporting(this.injector, operations)) this.done.emit();
     });
     return isAdded ? [] : Problem.from(this.attempt.failure()).violations;

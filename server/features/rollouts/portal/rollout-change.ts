@@ -13,7 +13,7 @@ import { Rollout } from './rollouts-api';
   template: `
     <div class="row">
       <h2 class="grow">The change</h2>
-      @if (index()) {
+      @if (index() && rollout().transactions?.length !== 1) {
         <select #choice class="input" aria-label="Transaction" (change)="index.set(+choice.value)">
           @for (one of rollout().transactions; track one) {
             <option [value]="one">Transaction {{ $index + 1 }} of {{ $count }}</option>

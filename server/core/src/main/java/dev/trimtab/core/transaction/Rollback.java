@@ -1,6 +1,6 @@
 package dev.trimtab.core.transaction;
 
-import com.google.common.collect.Iterators;
+import java.util.OptionalLong;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Migrated;
@@ -36,10 +36,8 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -62,8 +60,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Rollback {
     private static final Logger log = LoggerFactory.getLogger(Rollback.class);
-    private static final int TARGETS_SEARCHED = 20;
-    private static final int TRANSACTIONS_SEARCHED = 50;
 
     private final Transaction transaction;
     private final Targets targets;
@@ -109,39 +105,11 @@ final class Rollback {
 
     /** Refuses a second undo. The advice to undo what came later would bring the change back. */
     void requireNotUndone(ConfigStore store) {
-        List<Optional<Transaction>> undos = conflicts.stream()
-                .map(Place::target)
-                .distinct()
-                .limit(TARGETS_SEARCHED)
-                .map(target -> undoAt(target, store))
-                .toList();
-        if (!undos.isEmpty() && undos.stream().allMatch(Optional::isPresent)) {
-            throw new Failure.FailedPrecondition(
-                            "transaction " + transaction.index() + " was undone already, by transaction "
-                                    + undos.getFirst().orElseThrow().index())
+        OptionalLong undo = conflicts.isEmpty() ? OptionalLong.empty() : ReverseHistory.undoOf(store, transaction);
+        if (undo.isPresent()) {
+            throw new Failure.FailedPrecondition("transaction " + transaction.index() + " was undone already, by transaction " + undo.getAsLong())
                     .asException();
         }
-    }
-
-    /** The recent transaction that has undone this one at a target, unless that is undone too. */
-    private Optional<Transaction> undoAt(TargetId target, ConfigStore store) {
-        TargetChange own = transaction.targets().get(target);
-        Set<Revision> undone = new HashSet<>();
-        var later = Iterators.limit(ReverseHistory.of(store, target, Long.MAX_VALUE), TRANSACTIONS_SEARCHED);
-        while (own != null && later.hasNext()) {
-            Transaction next = later.next();
-            TargetChange change = Objects.requireNonNull(next.targets().get(target));
-            if (next.index() <= transaction.index()) {
-                break;
-            }
-            if (!undone.contains(change.revision())) {
-                if (change.lineage().undone().equals(own.revision())) {
-                    return Optional.of(next);
-                }
-                undone.add(change.lineage().undone());
-            }
-        }
-        return Optional.empty();
     }
 
     /** A target that the undo removes takes its configuration with it. What later transactions have put there becomes a conflict. */

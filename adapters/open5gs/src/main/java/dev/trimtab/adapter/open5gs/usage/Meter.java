@@ -131,7 +131,11 @@ record Meter(String core, String zone, Reading last, Map<String, Totals> totals)
             Totals known = totals.get(period.date);
             if (known != null && known.measuredMillis > 0) {
                 String labels = "{core=\"%s\",period=\"%s\",date=\"%s\"".formatted(core, period.name, period.date);
-                known.phones.forEach((imsi, used) -> {
+                Map<String, Bytes> phones = new HashMap<>(known.phones);
+                if (period.isPresent()) { // an alarm about a phone that is switched off needs a value to clear
+                    totals.values().forEach(other -> other.phones.keySet().forEach(imsi -> phones.putIfAbsent(imsi, Bytes.NONE)));
+                }
+                phones.forEach((imsi, used) -> {
                     if (imsi.equals(NOBODY)) {
                         series(unattributed, "trimtab_usage_unattributed_bytes" + labels, used);
                     } else {

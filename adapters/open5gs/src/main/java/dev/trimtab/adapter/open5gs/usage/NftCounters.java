@@ -31,6 +31,8 @@ final class NftCounters {
     private final List<String> nft;
     private final List<String> interfaces;
     private final String name;
+    /** Whether the table has been this process's. Two exporters would otherwise replace each other's for ever. */
+    private boolean hasCounted;
 
     NftCounters(List<String> nft, List<String> interfaces) {
         this.nft = nft;
@@ -52,6 +54,7 @@ final class NftCounters {
                                 direction("down", "postrouting priority 450", "oifname", "daddr", id)),
                 "-f",
                 "-");
+        hasCounted = true;
     }
 
     /** Both hooks are on the phones' side of NAT. A phone has a whole /64 of IPv6. */
@@ -88,6 +91,7 @@ final class NftCounters {
         }
         Map<String, Bytes> counters = new HashMap<>();
         int marks = 0;
+        boolean isOfAnother = false;
         for (JsonNode item :
                 JSON.readTree(run("", "--json", "list", "table", "inet", name)).path("nftables")) {
             for (JsonNode element : item.at("/set/elem")) {
@@ -99,8 +103,14 @@ final class NftCounters {
             if (item.at("/rule/comment").asText().equals(mark(id))) {
                 counters.merge(OVERFLOW, bytes(item.at("/rule/chain"), item.at("/rule/expr/0/counter")), Bytes::plus);
                 marks++;
+            } else {
+                isOfAnother |= item.path("rule").has("comment");
             }
         }
+        if (marks < 2 && isOfAnother && hasCounted) {
+            throw new IOException("another exporter has taken over the table " + name + "; stop one of them, and restart the other");
+        }
+        hasCounted |= marks == 2;
         return marks == 2 ? Optional.of(counters) : Optional.empty();
     }
 
@@ -123,10 +133,12 @@ final class NftCounters {
     }
 
     private String run(String input, String... arguments) throws IOException {
-        Process process = new ProcessBuilder(
-                        Stream.concat(nft.stream(), Stream.of(arguments)).toList())
-                .redirectErrorStream(true)
-                .start();
+        Process process;
+        try {
+            process = new ProcessBuilder(Stream.concat(nft.stream(), Stream.of(arguments)).toList()).redirectErrorStream(true).start();
+        } catch (IOException e) {
+            throw new IOException("the program " + nft.getFirst() + " cannot be started; install nftables", e);
+        }
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
         try (OutputStream script = process.getOutputStream()) {
             script.write(input.getBytes(UTF_8));
@@ -135,9 +147,16 @@ final class NftCounters {
         }
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.onExit().join().exitValue() != 0) {
-            throw new IOException("nft: "
-                    + output.lines().findFirst().orElse("no answer in time").replaceFirst("^.*Error: ", ""));
+            String error = output.lines().findFirst().orElse("no answer in time").replaceFirst("^.*Error: ", "");
+            throw new IOException("nft: " + error + advice(error));
         }
         return output;
+    }
+
+    private String advice(String error) {
+        if (error.contains("Interface does not exist")) {
+            return "; start the user plane, or correct --interface " + String.join(",", interfaces);
+        }
+        return error.contains("not permitted") ? "; run the exporter as root, or with CAP_NET_ADMIN" : "";
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.open5gs.usage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.BindException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -59,7 +60,9 @@ public final class UsageExporter implements AutoCloseable {
             server = HttpServer.create(settings.listen(), 0, "/metrics", this::answer);
         } catch (IOException e) {
             lock.close();
-            throw e;
+            throw e instanceof BindException
+                    ? new IOException("port " + settings.listen().getPort() + " cannot be opened (" + e.getMessage() + "); choose another with --listen", e)
+                    : e;
         }
         counters = new NftCounters(settings.nft(), settings.interfaces());
         smf = new Smf(new JsonHttp(HttpPatience.defaults(), Login.NONE), settings.smf());

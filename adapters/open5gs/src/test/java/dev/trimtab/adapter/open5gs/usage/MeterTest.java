@@ -79,6 +79,18 @@ class MeterTest {
     }
 
     @Test
+    void phoneThatIsOffHasZeroInTheNextMonth() {
+        Instant midnight = Instant.parse("2027-01-31T23:00:00Z");
+        read(midnight.minusSeconds(25), 0, "1");
+        read(midnight.minusSeconds(15), 100, "-");
+        read(midnight.minusSeconds(5), 100, "-");
+
+        read(midnight.plusSeconds(5), 100, "-");
+
+        assertThat(metrics()).contains("bytes{period=this-month,date=2027-02,imsi=1,direction=uplink} 0\n");
+    }
+
+    @Test
     void dayOfTwentyThreeHoursIsCompleteAndOlderDaysAreDropped() {
         Instant start = Instant.parse("2027-03-27T22:55:00Z");
         for (int minutes = 0; minutes <= 24 * 60; minutes += 5) {

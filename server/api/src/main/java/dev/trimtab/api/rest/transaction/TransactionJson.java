@@ -71,7 +71,7 @@ public record TransactionJson(Backends backends, PastService past) {
                     part.migrated(),
                     nullIfFalse(change.lineage().importedFrom() != null)));
         });
-        return new TransactionDto(one.index(), one.time(), one.principal(), one.comment(), undoneBy, targets);
+        return new TransactionDto(one.index(), one.time(), one.principal(), one.comment(), undoneBy, targets, null);
     }
 
     /** A change with the revision that it leads to, and the one before it if the numbers jump there. */

@@ -3,6 +3,7 @@ package dev.trimtab.api.rest.transaction;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
 
+import java.util.OptionalLong;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
@@ -25,7 +26,9 @@ public record TransactionResource(History history, ReadService reads, Transactio
     private static final int LIMIT_DEFAULT = 50;
 
     public TransactionDto get(Call<?> call) {
-        return json.entry(history.require(call.principal(), index(call)), true);
+        History.Entry entry = history.require(call.principal(), index(call));
+        OptionalLong undo = history.undoOf(entry);
+        return json.entry(entry, true).withTakenBackBy(undo.isPresent() ? undo.getAsLong() : null);
     }
 
     /** Undoes a transaction with another one. */

@@ -269,6 +269,11 @@ public final class History {
                                 .toList()));
     }
 
+    /** See {@link ReverseHistory#undoOf}. */
+    public OptionalLong undoOf(Entry entry) {
+        return ReverseHistory.undoOf(store, entry.transaction());
+    }
+
     /** The backends' results, unfiltered; {@link #seen(Principal, TargetResult)} filters them. */
     public Outcomes outcomes() {
         return outcomes;

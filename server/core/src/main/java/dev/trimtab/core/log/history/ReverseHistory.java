@@ -1,5 +1,14 @@
 package dev.trimtab.core.log.history;
 
+import dev.trimtab.model.Revision;
+import dev.trimtab.core.command.TargetChange;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Map;
+import java.util.OptionalLong;
 import com.google.common.collect.AbstractIterator;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
@@ -83,6 +92,34 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
         }
         ofAllAtOnce = bytes > READ_BYTES_MAX / 4 ? downwards.size() : Math.min(4 * ofAllAtOnce, READ_AT_ONCE);
         return List.copyOf(downwards);
+    }
+
+    /** The transaction that has undone all of another, unless it is undone too. Only the newest ones of a target are searched. */
+    public static OptionalLong undoOf(ConfigStore store, Transaction transaction) {
+        Map<TargetId, TargetChange> changes = Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered());
+        TargetId target = Iterables.getFirst(changes.keySet(), null);
+        if (target == null || store.before(target, Long.MAX_VALUE, 1).stream().allMatch(last -> last.index() == transaction.index())) {
+            return OptionalLong.empty();
+        }
+        Set<Revision> undone = new HashSet<>();
+        for (var log = Iterators.limit(of(store, target, Long.MAX_VALUE), READ_AT_ONCE); log.hasNext(); ) {
+            Transaction next = log.next();
+            TargetChange change = Objects.requireNonNull(next.targets().get(target));
+            if (next.index() <= transaction.index()) {
+                break;
+            }
+            if (!undone.contains(change.revision())) {
+                if (changes.entrySet().stream().allMatch(one -> undoes(next.targets().get(one.getKey()), one.getValue()))) {
+                    return OptionalLong.of(next.index());
+                }
+                undone.add(change.lineage().undone());
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private static boolean undoes(@Nullable TargetChange later, TargetChange earlier) {
+        return later != null && later.lineage().undone().equals(earlier.revision());
     }
 
     /** The transaction that has led to a revision of a target; empty if it is no longer kept. */

@@ -114,7 +114,7 @@ public record Transaction(
     public Transaction withoutEdits() {
         Map<TargetId, TargetChange> bare = new TreeMap<>();
         targets.forEach(
-                (target, change) -> bare.put(target, new TargetChange(change.model(), change.revision(), List.of())));
+                (target, change) -> bare.put(target, new TargetChange(change.model(), change.revision(), List.of()).with(change.lineage())));
         return new Transaction(index, time, principal, account, comment, idempotencyKey, bare, unchanged);
     }
 

@@ -51,7 +51,7 @@ record UsageReport(Prometheus prometheus, Prometheus.@Nullable Server server, St
                                     + missed("period=\"this-month\""))
                     .isEmpty();
             return notMeasured(
-                    isSilent ? SILENT : "Prometheus has no totals of the month from the usage exporter of this core.");
+                    isSilent ? SILENT : "Prometheus has no totals of that month from a usage exporter with --core " + core + ".");
         }
         if (months.size() > 1) {
             return notMeasured("The usage exporters of this core differ in their time zone or month.");
